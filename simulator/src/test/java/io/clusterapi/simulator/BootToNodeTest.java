@@ -1,7 +1,7 @@
 package io.clusterapi.simulator;
 
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.simulator.aws.AwsCluster;
 import io.fabric8.kubernetes.api.model.Node;

@@ -1,5 +1,6 @@
 package io.clusterapi.benchmarks.stack;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -30,7 +31,9 @@ class CpuLimitTest {
       // The process runs ahead between two looks.
       assertThat(share).isLessThan(0.03);
       busy.destroy();
-      assertThat(busy.waitFor(20, TimeUnit.SECONDS)).as("it handles a signal").isTrue();
+      assertThat(busy.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+          .as("it handles a signal")
+          .isTrue();
     } finally {
       busy.destroyForcibly();
     }

@@ -1,5 +1,6 @@
 package io.clusterapi.embedded;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -39,7 +40,7 @@ class ChildProcessTest {
 
   @Test
   void stoppingByRecordLeavesAStrangerWithTheSameNumberAlone() {
-    ChildProcess stranger = start("stranger", "exec sleep 60");
+    ChildProcess stranger = start("stranger", "exec sleep 600");
     try {
       Path stale = folder.resolve("stale.process");
       new ProcessRecord("Kafka", new ProcessIdentity(stranger.pid(), "an earlier start"), 0)
@@ -56,8 +57,7 @@ class ChildProcessTest {
   @Test
   void aProcessThatDoesNotListenIsKilledAfterItsTime() {
     ChildProcess deaf = start("deaf", "trap '' TERM; echo listening; while :; do sleep 1; done");
-    deaf.awaitReady(
-        () -> LogFile.tail(deaf.logFile(), 1).contains("listening"), Duration.ofSeconds(10));
+    deaf.awaitReady(() -> LogFile.tail(deaf.logFile(), 1).contains("listening"), PATIENCE);
     deaf.close();
     assertThat(deaf.isAlive()).isFalse();
     assertThat(folder.resolve("deaf.process")).doesNotExist();
@@ -66,7 +66,7 @@ class ChildProcessTest {
   @Test
   void aProcessThatEndsEarlySaysItsLastWords() {
     ChildProcess brief = start("brief", "echo the disk is full; exit 3");
-    assertThatThrownBy(() -> brief.awaitReady(() -> false, Duration.ofSeconds(10)))
+    assertThatThrownBy(() -> brief.awaitReady(() -> false, PATIENCE))
         .isInstanceOf(StartException.class)
         .hasMessageContaining("exit code 3")
         .hasMessageContaining("the disk is full");
@@ -99,7 +99,7 @@ class ChildProcessTest {
     }
     ProcessHandle handle = ProcessHandle.of(child).orElseThrow();
     parent.destroyForcibly().waitFor();
-    handle.onExit().get(10, TimeUnit.SECONDS);
+    handle.onExit().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
     assertThat(ProcessIdentity.of(handle)).isEmpty();
   }
 
@@ -107,7 +107,7 @@ class ChildProcessTest {
   static final class StartsOneChild {
     public static void main(String[] arguments) throws Exception {
       ChildProcess child =
-          ChildProcess.start(settings(Path.of(arguments[0]), "child", List.of("sleep", "60")));
+          ChildProcess.start(settings(Path.of(arguments[0]), "child", List.of("sleep", "600")));
       System.out.println(child.pid());
       child.onExit().join();
     }

@@ -1,5 +1,6 @@
 package io.clusterapi.embedded;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -72,7 +73,7 @@ class EmbeddedPostgresTest {
     } finally {
       signal("CONT", child);
     }
-    try (EmbeddedPostgres again = second.get(60, TimeUnit.SECONDS)) {
+    try (EmbeddedPostgres again = second.get(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
       assertThat(query(again, "SELECT answer FROM kept")).isEqualTo("42");
     }
   }

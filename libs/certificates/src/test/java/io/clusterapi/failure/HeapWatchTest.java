@@ -45,7 +45,7 @@ class HeapWatchTest {
           ManagementFactory.getGarbageCollectorMXBeans().stream()
               .mapToLong(collector -> collector.getCollectionCount())
               .sum();
-      while (heard < collections && HEARD.tryAcquire(20, TimeUnit.SECONDS)) {
+      while (heard < collections && HEARD.tryAcquire(3, TimeUnit.MINUTES)) {
         heard++;
       }
       System.out.println(

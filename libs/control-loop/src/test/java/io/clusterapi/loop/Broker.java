@@ -1,6 +1,6 @@
 package io.clusterapi.loop;
 
-import static org.awaitility.Awaitility.await;
+import static io.clusterapi.embedded.test.Patience.await;
 
 import io.clusterapi.embedded.EmbeddedKafka;
 import io.clusterapi.embedded.KafkaSettings;

@@ -1,7 +1,8 @@
 package io.clusterapi.loop;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.events.Act;
 import io.clusterapi.events.DiscardBootstrap;
@@ -14,7 +15,6 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.smallrye.common.annotation.Identifier;
 import io.vertx.mutiny.sqlclient.Pool;
 import jakarta.inject.Inject;
-import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -29,7 +29,6 @@ import org.junit.jupiter.api.Test;
 @QuarkusTestResource(value = SecureServers.class, restrictToAnnotatedClass = true)
 @Tag("ci")
 class SecureServiceTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
 
   @Inject ResourceStore store;
   @Inject Pool pool;
@@ -61,7 +60,6 @@ class SecureServiceTest {
     }
 
     await()
-        .atMost(PATIENCE)
         .until(
             () ->
                 store

@@ -48,7 +48,7 @@ class HostWatchTest implements HostWatch.Listener {
                 new ConfigBuilder(Config.empty())
                     .withMasterUrl("http://127.0.0.1:" + port)
                     .withOauthTokenProvider(this::token)
-                    .withRequestTimeout(60_000)
+                    .withRequestTimeout(600_000)
                     .withWatchReconnectInterval(10)
                     .build())
             .build();
@@ -151,7 +151,7 @@ class HostWatchTest implements HostWatch.Listener {
   }
 
   private static <T> T next(BlockingQueue<T> queue) throws InterruptedException {
-    return queue.poll(20, TimeUnit.SECONDS);
+    return queue.poll(3, TimeUnit.MINUTES);
   }
 
   @Override

@@ -1,7 +1,8 @@
 package io.clusterapi.mirror;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.embedded.test.SharedServers;
 import io.clusterapi.events.Audited;
@@ -43,7 +44,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Apicurio's deserializer reads the copies from a real broker, with the simulator's registry. */
 @Tag("ci")
 class MirrorTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
   private static final Topic STATES = Topics.RESOURCE_CHANGED;
   private static final Topic AUDIT = Topics.AUDIT;
 
@@ -84,7 +84,7 @@ class MirrorTest {
 
       try (var consumer = openStockConsumer()) {
         try (Mirror mirror = startMirror()) {
-          await().atMost(PATIENCE).until(() -> mirror.copied() == 2 && mirror.failures() > 0);
+          await().until(() -> mirror.copied() == 2 && mirror.failures() > 0);
           assertThat(mirror.skipped()).isEqualTo(2);
           consumer.assign(List.of(copyOf(STATES), copyOf(AUDIT)));
           assertThat(awaitKeys(consumer, 2)).containsExactly("a", "a");
@@ -134,7 +134,6 @@ class MirrorTest {
 
   private List<String> awaitKeys(KafkaConsumer<String, GenericRecord> consumer, int count) {
     await()
-        .atMost(PATIENCE)
         .pollInSameThread()
         .until(
             () -> {

@@ -1,5 +1,6 @@
 package io.clusterapi.http;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Vertx;
@@ -56,7 +57,7 @@ class WholeAnswerTest {
     return WholeAnswer.of(client, options, body)
         .toCompletionStage()
         .toCompletableFuture()
-        .orTimeout(20, TimeUnit.SECONDS)
+        .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
         .join();
   }
 }

@@ -1,9 +1,10 @@
 package io.clusterapi.workload;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.embedded.test.Patience.await;
+import static io.clusterapi.workload.PatientSettings.PATIENT;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import io.clusterapi.workload.api.WorkloadSettings;
 import io.clusterapi.workload.etcd.EtcdIdentity;
 import io.clusterapi.workload.node.KnownNodes;
 import io.clusterapi.workload.node.NodeObservation;
@@ -22,7 +23,6 @@ import io.vertx.core.impl.VertxInternal;
 import io.vertx.core.impl.VertxWrapper;
 import io.vertx.core.net.PemKeyCertOptions;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -39,13 +39,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a link costs the network: against a server that counts, over HTTP/2 and HTTP/1.1. */
 class OneConnectionTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
-
-  /** The first probe of a JVM also loads TLS and HTTP/2, which takes seconds on a busy machine. */
-  private static final WorkloadSettings PATIENT =
-      new WorkloadSettings(PATIENCE, PATIENCE, PATIENCE, PATIENCE, PATIENCE, List.of());
 
   private final Vertx vertx = Vertx.vertx();
+
   private final AtomicInteger connections = new AtomicInteger();
   private final Queue<HttpVersion> versions = new ConcurrentLinkedQueue<>();
   private final Map<String, HttpServerResponse> watches = new ConcurrentHashMap<>();
@@ -53,7 +49,11 @@ class OneConnectionTest {
 
   @AfterEach
   void stop() throws Exception {
-    vertx.close().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+    vertx
+        .close()
+        .toCompletionStage()
+        .toCompletableFuture()
+        .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }
 
   @Test
@@ -91,7 +91,7 @@ class OneConnectionTest {
         NodeWatch watch = follow(connection)) {
       HttpServerResponse first = watches.get("nodes");
       first.reset(Http2Error.INTERNAL_ERROR.code());
-      await().atMost(PATIENCE).until(() -> watches.get("nodes") != first);
+      await().until(() -> watches.get("nodes") != first);
       hearOf("n2");
       assertThat(known.byName.values()).extracting(NodeObservation::name).contains("n2");
       assertThat(known.listings).hasValue(2);
@@ -111,7 +111,7 @@ class OneConnectionTest {
       }
       try (NodeWatch watch = follow(connection)) {
         watches.remove("nodes").end();
-        await().atMost(PATIENCE).until(() -> watches.containsKey("nodes"));
+        await().until(() -> watches.containsKey("nodes"));
         hearOf("n1");
 
         assertThat(known.byName.values()).hasSize(1);
@@ -165,7 +165,7 @@ class OneConnectionTest {
   private NodeWatch follow(WorkloadConnection connection) throws Exception {
     connection.probe().toCompletableFuture().join();
     NodeWatch watch = connection.watchNodes(known);
-    await().atMost(PATIENCE).until(() -> watches.keySet().containsAll(List.of("pods", "nodes")));
+    await().until(() -> watches.keySet().containsAll(List.of("pods", "nodes")));
     return watch;
   }
 
@@ -177,7 +177,7 @@ class OneConnectionTest {
             {"type":"ADDED","object":{"apiVersion":"v1","kind":"Node","metadata":{"name":"%s","uid":"u-%s","resourceVersion":"2"}}}
             """
                 .formatted(node, node));
-    await().atMost(PATIENCE).until(() -> known.byName.containsKey(node));
+    await().until(() -> known.byName.containsKey(node));
   }
 
   private HttpServer serve(boolean http2) throws Exception {
@@ -197,7 +197,7 @@ class OneConnectionTest {
         .listen(0, "localhost")
         .toCompletionStage()
         .toCompletableFuture()
-        .get(10, TimeUnit.SECONDS);
+        .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }
 
   private void answer(HttpServerRequest request) {

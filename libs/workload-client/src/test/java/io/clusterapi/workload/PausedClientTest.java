@@ -1,5 +1,7 @@
 package io.clusterapi.workload;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.workload.PatientSettings.PATIENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.workload.api.WorkloadSettings;
@@ -91,7 +93,7 @@ class PausedClientTest {
                     })
                 .listen(0, "127.0.0.1"))
             .actualPort();
-    WorkloadSettings usual = WorkloadSettings.defaults();
+    WorkloadSettings usual = PATIENT;
     WorkloadSettings settings =
         new WorkloadSettings(
             usual.requestTimeout(),
@@ -105,6 +107,9 @@ class PausedClientTest {
   }
 
   private static <T> T get(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
+    return future
+        .toCompletionStage()
+        .toCompletableFuture()
+        .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }
 }

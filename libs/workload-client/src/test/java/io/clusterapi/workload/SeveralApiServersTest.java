@@ -1,8 +1,9 @@
 package io.clusterapi.workload;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.workload.api.WorkloadException;
 import io.clusterapi.workload.api.WorkloadSettings;
@@ -20,7 +21,6 @@ import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.PemKeyCertOptions;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Set;
@@ -148,7 +148,7 @@ class SeveralApiServersTest {
     KnownNodes known = new KnownNodes();
     try (WorkloadConnection connection = connect(NAME);
         NodeWatch watch = connection.watchNodes(known)) {
-      await().atMost(Duration.ofSeconds(20)).until(() -> nodeWatches.size() == 1);
+      await().until(() -> nodeWatches.size() == 1);
       // Many, since an answer can overtake the thread that sent the ping.
       for (int i = 0; i < 2_000; i++) {
         assertThat(connection.ping().toCompletableFuture().get()).isFalse();
@@ -158,7 +158,7 @@ class SeveralApiServersTest {
       powerless.add(SECOND);
 
       assertThat(connection.ping().toCompletableFuture().get()).isTrue();
-      await().atMost(Duration.ofSeconds(20)).until(() -> nodeWatches.size() == 2);
+      await().until(() -> nodeWatches.size() == 2);
       nodeWatches
           .get(1)
           .response()
@@ -166,7 +166,7 @@ class SeveralApiServersTest {
               """
               {"type":"ADDED","object":{"apiVersion":"v1","kind":"Node","metadata":{"name":"n1","uid":"u","resourceVersion":"2"}}}
               """);
-      await().atMost(Duration.ofSeconds(20)).until(() -> known.byName.size() == 1);
+      await().until(() -> known.byName.size() == 1);
     }
   }
 
@@ -266,6 +266,9 @@ class SeveralApiServersTest {
   }
 
   private static <T> T get(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
+    return future
+        .toCompletionStage()
+        .toCompletableFuture()
+        .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }
 }

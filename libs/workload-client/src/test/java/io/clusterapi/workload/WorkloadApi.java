@@ -1,6 +1,7 @@
 package io.clusterapi.workload;
 
-import io.clusterapi.workload.api.WorkloadSettings;
+import static io.clusterapi.workload.PatientSettings.PATIENT;
+
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.server.mock.KubernetesMixedDispatcher;
 import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
@@ -28,7 +29,7 @@ public final class WorkloadApi implements AutoCloseable {
   }
 
   private final KubernetesMockServer server;
-  private final WorkloadClients clients = WorkloadClients.create(WorkloadSettings.defaults());
+  private final WorkloadClients clients = WorkloadClients.create(PATIENT);
   private final KubernetesClient direct;
 
   public WorkloadApi() {

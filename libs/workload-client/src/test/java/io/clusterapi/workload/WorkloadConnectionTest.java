@@ -1,5 +1,7 @@
 package io.clusterapi.workload;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.workload.PatientSettings.PATIENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -28,7 +30,7 @@ class WorkloadConnectionTest {
     api.server().expect().get().withPath("/").andReturn(200, "{}").once();
 
     try (WorkloadConnection connection = api.connect()) {
-      connection.probe().toCompletableFuture().get(10, TimeUnit.SECONDS);
+      connection.probe().toCompletableFuture().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
       assertThat(connection.server()).contains(":" + api.server().getPort());
     }
   }
@@ -50,7 +52,7 @@ class WorkloadConnectionTest {
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       port = socket.getLocalPort();
     }
-    try (WorkloadClients clients = WorkloadClients.create(WorkloadSettings.defaults());
+    try (WorkloadClients clients = WorkloadClients.create(PATIENT);
         WorkloadConnection connection =
             clients.connect("ns/c1", WorkloadApi.kubeconfig("https://127.0.0.1:" + port))) {
       assertThat(problemOf(connection)).isEqualTo(Problem.UNREACHABLE);
@@ -88,7 +90,7 @@ class WorkloadConnectionTest {
     String strict =
         WorkloadApi.kubeconfig("https://localhost:" + api.server().getPort())
             .replace("insecure-skip-tls-verify: true", "insecure-skip-tls-verify: false");
-    try (WorkloadClients clients = WorkloadClients.create(WorkloadSettings.defaults());
+    try (WorkloadClients clients = WorkloadClients.create(PATIENT);
         WorkloadConnection connection = clients.connect("ns/c1", strict)) {
       assertThatThrownBy(() -> connection.nodes().list())
           .isInstanceOfSatisfying(

@@ -1,8 +1,8 @@
 package io.clusterapi.bridge;
 
+import static io.clusterapi.embedded.test.Patience.await;
 import static io.restassured.RestAssured.get;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.bridge.host.HostCache;
 import io.clusterapi.bridge.planning.Lookup;

@@ -1,7 +1,8 @@
 package io.clusterapi.cluster;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.embedded.test.EmbeddedStack;
@@ -29,7 +30,6 @@ import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
 import jakarta.inject.Inject;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -49,7 +49,6 @@ class ClusterServiceTest extends HttpApiContract {
   }
 
   private static final Note BECAUSE = new Note(TestReason.Test, "test");
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   @Inject ResourceStore store;
 
@@ -162,7 +161,6 @@ class ClusterServiceTest extends HttpApiContract {
         });
     // When it is deleted
     await()
-        .atMost(PATIENCE)
         .ignoreExceptionsInstanceOf(ResourceStore.Conflict.class)
         .untilAsserted(
             () -> {
@@ -172,9 +170,7 @@ class ClusterServiceTest extends HttpApiContract {
     // Then each stage waits for the answer to it
     workers(uid, 10, DeletionStage.NONE, 0);
     workers(uid, 11, DeletionStage.WORKERS, 2);
-    await()
-        .atMost(PATIENCE)
-        .untilAsserted(() -> assertThat(deleting()).contains("Machine/w-0, Machine/w-1"));
+    await().untilAsserted(() -> assertThat(deleting()).contains("Machine/w-0, Machine/w-1"));
     observed(now -> assertThat(now.getDeletionStage()).isEqualTo(DeletionStage.WORKERS));
     workers(uid, 12, DeletionStage.WORKERS, 0);
     observed(now -> assertThat(now.getDeletionStage()).isEqualTo(DeletionStage.CONTROL_PLANE));
@@ -183,9 +179,8 @@ class ClusterServiceTest extends HttpApiContract {
     neighbours.publish("capi.infracluster.observed.v1", key("AWSCluster", "aws"), null);
     neighbours.publish("capi.infracluster.desired.v1", key("AWSCluster", "aws"), null);
     // and in the end nothing is left of it
-    await().atMost(PATIENCE).untilAsserted(() -> assertThat(find()).isEmpty());
+    await().untilAsserted(() -> assertThat(find()).isEmpty());
     await()
-        .atMost(PATIENCE)
         .untilAsserted(
             () ->
                 assertThat(
@@ -195,7 +190,6 @@ class ClusterServiceTest extends HttpApiContract {
 
   private void observed(Consumer<ClusterObserved> wanted) {
     await()
-        .atMost(PATIENCE)
         .untilAsserted(
             () ->
                 assertThat(

@@ -1,8 +1,9 @@
 package io.clusterapi.cluster;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.embedded.test.Patience.await;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.cluster.history.Entry;
@@ -29,7 +30,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -50,7 +50,6 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 @QuarkusTestResource(EmbeddedStack.class)
 class HistoryServiceTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final String CLUSTER = "Cluster.cluster.x-k8s.io";
   private static final String TOPIC = Topics.HISTORY.name();
 
@@ -185,7 +184,7 @@ class HistoryServiceTest {
     }
     publishAndAwait(change(40, ChangeType.CHANGED, "Machine", "busy", "z"));
 
-    await().atMost(PATIENCE).until(() -> storedBytes() < 131_072 + 20_000);
+    await().until(() -> storedBytes() < 131_072 + 20_000);
     assertThat(get("/demo/moment?at=" + at(1)).path("code").asInt()).isEqualTo(410);
     assertThat(moment(40)).containsExactly("busy:z", "first:a");
   }
@@ -210,7 +209,7 @@ class HistoryServiceTest {
     publishTwoClusters();
 
     send(change(10, ChangeType.DELETED, "Namespace", namespace, "").setCluster("").build());
-    await().atMost(PATIENCE).until(() -> storedBytes() == 0);
+    await().until(() -> storedBytes() == 0);
     send(change(9, ChangeType.CREATED, "Machine", "late", "a").build());
     publishAndAwait(change(11, ChangeType.CREATED, "Cluster", "third", "a"));
 
@@ -254,7 +253,6 @@ class HistoryServiceTest {
   private void publishAndAwait(ObjectChanged.Builder change) throws Exception {
     send(change.build());
     await()
-        .atMost(PATIENCE)
         .until(
             () -> get("/demo?limit=1").at("/entries/0/at").asText(),
             at -> !at.isEmpty() && Instant.parse(at).equals(change.getAt()));
@@ -307,8 +305,8 @@ class HistoryServiceTest {
 
   private Stream<String> watch(String parameters) throws Exception {
     String address =
-        "http://127.0.0.1:%d%s/clusterhistories?watch=true&fieldSelector=metadata.name=demo&level=request&timeoutSeconds=30%s"
-            .formatted(RestAssured.port, root, parameters);
+        "http://127.0.0.1:%d%s/clusterhistories?watch=true&fieldSelector=metadata.name=demo&level=request&timeoutSeconds=%d%s"
+            .formatted(RestAssured.port, root, PATIENCE.toSeconds(), parameters);
     HttpRequest request =
         HttpRequest.newBuilder(URI.create(address))
             .version(HttpClient.Version.HTTP_1_1)

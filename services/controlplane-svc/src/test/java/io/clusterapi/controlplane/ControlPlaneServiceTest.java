@@ -1,7 +1,8 @@
 package io.clusterapi.controlplane;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.controlplane.pki.ClusterSecrets;
@@ -39,7 +40,6 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +58,6 @@ class ControlPlaneServiceTest extends HttpApiContract {
   }
 
   private static final Note BECAUSE = new Note(TestReason.Test, "test");
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   @Inject ResourceStore store;
 
@@ -112,7 +111,6 @@ class ControlPlaneServiceTest extends HttpApiContract {
         .containsEntry("cluster.x-k8s.io/control-plane-name", cluster + "-cp");
     // and its bootstrap data initializes the cluster with the certificates of the Secrets
     await()
-        .atMost(PATIENCE)
         .untilAsserted(
             () ->
                 assertThat(
@@ -127,7 +125,6 @@ class ControlPlaneServiceTest extends HttpApiContract {
       assertThat(secret(cluster + "-" + suffix).getData()).containsKeys("tls.crt", "tls.key");
     }
     await()
-        .atMost(PATIENCE)
         .untilAsserted(
             () ->
                 assertThat(
@@ -144,7 +141,6 @@ class ControlPlaneServiceTest extends HttpApiContract {
     neighbours.publish(
         "capi.machine.desired.v1", key("Machine", asked.getName()), machine(asked, machineUid));
     await()
-        .atMost(PATIENCE)
         .untilAsserted(
             () ->
                 assertThat(
@@ -178,7 +174,6 @@ class ControlPlaneServiceTest extends HttpApiContract {
     // and when it is gone, so is the control plane and every Secret
     neighbours.end("capi.machine.desired.v1", key("Machine", asked.getName()), machineUid);
     await()
-        .atMost(PATIENCE)
         .untilAsserted(
             () -> {
               assertThat(find(KubeadmControlPlane.class, cluster + "-cp")).isEmpty();
@@ -209,7 +204,6 @@ class ControlPlaneServiceTest extends HttpApiContract {
             .setLabels(Map.of("cluster.x-k8s.io/cluster-name", cluster))
             .build());
     await()
-        .atMost(PATIENCE)
         .untilAsserted(
             () ->
                 assertThat(find(KubeadmConfig.class, name))
@@ -225,7 +219,6 @@ class ControlPlaneServiceTest extends HttpApiContract {
          "spec":{"template":{"spec":{"preKubeadmCommands":["hostname"]}}}}
         """);
     await()
-        .atMost(PATIENCE)
         .untilAsserted(
             () ->
                 assertThat(find(KubeadmConfig.class, name))
@@ -250,12 +243,12 @@ class ControlPlaneServiceTest extends HttpApiContract {
   }
 
   private Optional<StoredResource> find(Class<? extends HasMetadata> type, String name) {
-    return store.find(Kinds.of(type), "default", name).await().atMost(Duration.ofSeconds(5));
+    return store.find(Kinds.of(type), "default", name).await().atMost(PATIENCE);
   }
 
   private void create(Class<? extends HasMetadata> type, String json) throws Exception {
     ObjectNode tree = (ObjectNode) Mapper.json().readTree(json.formatted(cluster));
-    store.create(Kinds.of(type), tree, List.of(BECAUSE)).await().atMost(Duration.ofSeconds(5));
+    store.create(Kinds.of(type), tree, List.of(BECAUSE)).await().atMost(PATIENCE);
   }
 
   private String key(String kind, String name) {

@@ -1,7 +1,8 @@
 package io.clusterapi.machine;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.embedded.test.EmbeddedStack;
@@ -30,7 +31,6 @@ import io.clusterapi.planning.Reason;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -133,7 +133,6 @@ class MachineServiceTest extends HttpApiContract {
     }
     // Then the workers go, and the summary says so, knowing the stage
     await()
-        .atMost(Duration.ofSeconds(30))
         .untilAsserted(
             () ->
                 assertThat(
@@ -186,7 +185,7 @@ class MachineServiceTest extends HttpApiContract {
         .list(
             new ResourceQuery(Kinds.of(Machine.class), Optional.of("default"), 0, Optional.empty()))
         .await()
-        .atMost(Duration.ofSeconds(5))
+        .atMost(PATIENCE)
         .items()
         .stream()
         .filter(machine -> machine.cluster().equals(cluster))
@@ -212,7 +211,7 @@ class MachineServiceTest extends HttpApiContract {
     store
         .create(Kinds.of(MachineDeployment.class), tree, List.of(BECAUSE))
         .await()
-        .atMost(Duration.ofSeconds(5));
+        .atMost(PATIENCE);
   }
 
   private String key(String kind, String name) {

@@ -1,5 +1,6 @@
 package io.clusterapi.aws;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.aws.planning.PartKinds;
@@ -11,7 +12,6 @@ import io.clusterapi.provider.part.PartPhase;
 import io.clusterapi.provider.part.PartWatchRequest;
 import io.clusterapi.provider.part.Sighting;
 import io.clusterapi.simulator.cloud.Fault;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -164,7 +164,7 @@ class AwsBalancersTest extends OnSimulator<AwsFixture> {
             List.of(
                 refused("elasticloadbalancing:DescribeTargetGroups", "TargetGroupNotFound", 1)));
     List<PartWatchRequest> asked = List.of(inUse(last + "-gone"), inUse(last));
-    assertThat(driver.observe(AwsFixture.ACCOUNT, asked).await().atMost(Duration.ofSeconds(10)))
+    assertThat(driver.observe(AwsFixture.ACCOUNT, asked).await().atMost(PATIENCE))
         .extracting(Sighting::presence)
         .containsExactly(Sighting.Presence.UNKNOWN, Sighting.Presence.READY);
   }

@@ -1,5 +1,7 @@
 package io.clusterapi.aws;
 
+import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
+
 import io.clusterapi.aws.cloud.AwsDrivers;
 import io.clusterapi.aws.cloud.AwsInheritance;
 import io.clusterapi.aws.cloud.client.AwsCalls;
@@ -35,7 +37,6 @@ import io.clusterapi.simulator.cloud.LedgerEntry;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.net.URI;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -81,10 +82,6 @@ class AwsFixture implements PoolFixture {
     return around.bootstrapData();
   }
 
-  Duration callTimeout() {
-    return Duration.ofSeconds(10);
-  }
-
   /** The address of all AWS services. */
   URI address(Simulator simulator) {
     return simulator.uri();
@@ -108,7 +105,7 @@ class AwsFixture implements PoolFixture {
                   Optional.empty(),
                   Optional.empty(),
                   Optional.empty(),
-                  callTimeout()),
+                  CALL_TIMEOUT),
               this::resolve,
               identities,
               known.restart(),

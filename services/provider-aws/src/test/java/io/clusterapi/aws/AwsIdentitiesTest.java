@@ -1,5 +1,6 @@
 package io.clusterapi.aws;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.aws.cloud.client.AwsClients;
@@ -154,8 +155,8 @@ class AwsIdentitiesTest {
               loop.submit(
                       () ->
                           network.observe(vpc.account(), List.of(vpc)).subscribeAsCompletionStage())
-                  .get(10, TimeUnit.SECONDS)
-                  .get(10, TimeUnit.SECONDS))
+                  .get(PATIENCE.toSeconds(), TimeUnit.SECONDS)
+                  .get(PATIENCE.toSeconds(), TimeUnit.SECONDS))
           .hasSize(1);
     } finally {
       loop.shutdownNow();
@@ -267,7 +268,7 @@ class AwsIdentitiesTest {
         middle);
     assertThat(call(Ec2AsyncClient::describeVpcs))
         .as("a call that is made all the same")
-        .failsWithin(Duration.ofSeconds(5))
+        .failsWithin(PATIENCE)
         .withThrowableThat()
         .withMessageContaining("form a circle");
   }

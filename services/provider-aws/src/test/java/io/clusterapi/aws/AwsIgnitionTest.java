@@ -2,9 +2,9 @@ package io.clusterapi.aws;
 
 import static io.clusterapi.aws.AwsIgnitionFixture.BUCKET;
 import static io.clusterapi.aws.AwsIgnitionFixture.withBucket;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSMachineSpec;

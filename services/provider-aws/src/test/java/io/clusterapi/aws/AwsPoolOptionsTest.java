@@ -1,8 +1,8 @@
 package io.clusterapi.aws;
 
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.events.PoolInstance;

@@ -1,5 +1,6 @@
 package io.clusterapi.aws;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.embedded.test.EmbeddedStack;
@@ -79,7 +80,7 @@ class AwsServiceTest extends HttpApiContract {
     return rows
         .read(new ClusterKey("default", "demo"), Set.of())
         .await()
-        .atMost(ServiceLife.PATIENCE)
+        .atMost(PATIENCE)
         .remains()
         .stream()
         .map(left -> left.object().getMetadata().getName())
@@ -93,11 +94,7 @@ class AwsServiceTest extends HttpApiContract {
     declareEks("mistyped", "eu-wset-1", "shop");
     declareEks("unrelated", "us-east-1", "mail");
 
-    assertThat(
-            new StoredNamesakes(store)
-                .findRegions("shop", "own")
-                .await()
-                .atMost(ServiceLife.PATIENCE))
+    assertThat(new StoredNamesakes(store).findRegions("shop", "own").await().atMost(PATIENCE))
         .containsExactly("eu-west-1");
   }
 
@@ -108,6 +105,6 @@ class AwsServiceTest extends HttpApiContract {
     store
         .create(Kinds.of(AWSManagedControlPlane.class), Mapper.toTree(plane), List.of())
         .await()
-        .atMost(ServiceLife.PATIENCE);
+        .atMost(PATIENCE);
   }
 }

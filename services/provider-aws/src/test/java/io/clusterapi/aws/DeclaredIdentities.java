@@ -1,12 +1,13 @@
 package io.clusterapi.aws;
 
+import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
+
 import io.clusterapi.aws.cloud.client.IdentitySource;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.model.infrastructure.aws.AWSClusterRoleIdentitySpec;
 import io.clusterapi.provider.contract.PretendSecrets;
 import io.clusterapi.provider.secret.SecretValues;
 import io.smallrye.mutiny.Uni;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -53,6 +54,6 @@ final class DeclaredIdentities implements IdentitySource {
                             "CredentialsNotFound",
                             "Wanted AWSClusterRoleIdentity %s, found none: create it"
                                 .formatted(roleIdentity),
-                            Duration.ofSeconds(10))));
+                            CALL_TIMEOUT)));
   }
 }

@@ -5,9 +5,9 @@ import static io.clusterapi.aws.EksFixture.edit;
 import static io.clusterapi.aws.EksFixture.plane;
 import static io.clusterapi.aws.EksFixture.secret;
 import static io.clusterapi.aws.EksFixture.settle;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.aws.lifecycle.EksPublishing;
 import io.clusterapi.events.ClusterDesired;

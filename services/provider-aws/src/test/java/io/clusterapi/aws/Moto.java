@@ -1,13 +1,12 @@
 package io.clusterapi.aws;
 
-import static org.awaitility.Awaitility.await;
+import static io.clusterapi.embedded.test.Patience.await;
 
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -63,7 +62,6 @@ final class Moto implements AutoCloseable {
   URI awaitAddress() {
     Matcher found =
         await()
-            .atMost(Duration.ofMinutes(2))
             .failFast("moto_server has ended", () -> !process.isAlive())
             .until(() -> ADDRESS.matcher(Files.readString(log)), Matcher::find);
     return URI.create(found.group(1));

@@ -29,7 +29,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,12 +60,6 @@ class MotoTest extends OnSimulator<MotoTest.Fixture> {
     @Override
     URI address(Simulator simulator) {
       return address;
-    }
-
-    /** moto loads each service at its first call, and ignores the tokens of repeated calls. */
-    @Override
-    Duration callTimeout() {
-      return Duration.ofSeconds(25);
     }
 
     @Override

@@ -9,7 +9,6 @@ import io.clusterapi.provider.secret.BootstrapData;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.smallrye.mutiny.Uni;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import software.amazon.awssdk.services.eks.model.FargateProfile;
 import software.amazon.awssdk.services.eks.model.Nodegroup;
@@ -41,12 +40,6 @@ class NodeGroupFixture extends EksFixture {
   @Override
   public HasMetadata declarePool(String name) {
     return nodeGroup(name, "awsLaunchTemplate: {instanceType: m5.large}");
-  }
-
-  /** The simulator also starts a Kubernetes API and its Nodes. */
-  @Override
-  public Duration patience() {
-    return Duration.ofMinutes(2);
   }
 
   @Override

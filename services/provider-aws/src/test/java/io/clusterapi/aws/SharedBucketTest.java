@@ -3,6 +3,7 @@ package io.clusterapi.aws;
 import static io.clusterapi.aws.AwsIgnitionFixture.BUCKET;
 import static io.clusterapi.aws.AwsIgnitionFixture.PROFILE;
 import static io.clusterapi.aws.AwsIgnitionFixture.withBucket;
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -142,7 +143,7 @@ class SharedBucketTest extends OnSimulator<AwsIgnitionFixture> {
     String id = BUCKET + "/" + MARKS + uid;
     (verb == Verb.DELETE ? driver.delete(attempt, id) : driver.configure(attempt, id))
         .await()
-        .atMost(fixture.patience());
+        .atMost(PATIENCE);
   }
 
   /** Each role of the bucket's policy with the keys that it may read. */

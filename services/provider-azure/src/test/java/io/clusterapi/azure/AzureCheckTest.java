@@ -1,5 +1,6 @@
 package io.clusterapi.azure;
 
+import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.azure.cloud.AzureReader;
@@ -11,7 +12,6 @@ import io.clusterapi.provider.contract.CheckContract;
 import io.clusterapi.provider.contract.Surroundings;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.net.URI;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -29,11 +29,7 @@ class AzureCheckTest extends CheckContract<AzureFixture> {
     URI address = around.simulator().uri();
     AzureSettings settings =
         new AzureSettings(
-            Optional.of(address),
-            Optional.of(address),
-            address,
-            Optional.empty(),
-            Duration.ofSeconds(10));
+            Optional.of(address), Optional.of(address), address, Optional.empty(), CALL_TIMEOUT);
     return new CloudCheck(
         new AzureCheck(),
         (snapshot, secrets) ->

@@ -1,5 +1,7 @@
 package io.clusterapi.azure;
 
+import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.azure.cloud.ArmCalls;
 import io.clusterapi.azure.cloud.AzureCalls;
@@ -88,7 +90,7 @@ class AzureFixture implements PoolFixture {
   private static final String SETS = "virtualMachineScaleSets";
 
   private final Vertx vertx = Vertx.vertx();
-  final AzureHttp http = new AzureHttp(vertx, Duration.ofSeconds(10), ProxyEnvironment.NONE);
+  final AzureHttp http = new AzureHttp(vertx, CALL_TIMEOUT, ProxyEnvironment.NONE);
   private volatile boolean known = true;
   private volatile String password = "simulated-password";
   private volatile Clock clock = Clock.systemUTC();
@@ -125,7 +127,7 @@ class AzureFixture implements PoolFixture {
             Optional.of(around.simulator().uri()),
             URI.create("http://127.0.0.1:1"),
             Optional.empty(),
-            Duration.ofSeconds(10));
+            CALL_TIMEOUT);
     Tokens tokens =
         new Tokens(
             http, settings, credentials(), around.credentials().restart(), Clock.systemUTC());
@@ -192,7 +194,7 @@ class AzureFixture implements PoolFixture {
                     OperationFailure.throttled(
                         "CredentialsNotFound",
                         "Wanted the credentials under key clientSecret, found no such Secret",
-                        Duration.ofSeconds(10)));
+                        CALL_TIMEOUT));
       }
     };
   }

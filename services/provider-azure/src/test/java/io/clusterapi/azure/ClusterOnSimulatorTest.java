@@ -1,5 +1,6 @@
 package io.clusterapi.azure;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -443,7 +444,7 @@ class ClusterOnSimulatorTest extends OnSimulator<AzureFixture> {
         .orElseThrow()
         .delete(new PartTry(ProviderCluster.KEY, removal, "token", 1), subnet)
         .await()
-        .atMost(Duration.ofSeconds(10));
+        .atMost(PATIENCE);
     assertThat(look(ArmType.SUBNET, subnet)).isNotNull();
   }
 

@@ -1,8 +1,9 @@
 package io.clusterapi.azure;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -85,7 +86,7 @@ class FailedChangesTest extends OnSimulator<AzureFixture> {
         .orElseThrow()
         .configure(new PartTry(ProviderCluster.KEY, request, "token", 1), part.id())
         .await()
-        .atMost(Duration.ofSeconds(10));
+        .atMost(PATIENCE);
   }
 
   /** A volume that could not be attached has this effect. */

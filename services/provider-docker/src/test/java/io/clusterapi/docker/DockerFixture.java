@@ -1,5 +1,8 @@
 package io.clusterapi.docker;
 
+import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+
 import io.clusterapi.docker.cloud.DockerDrivers;
 import io.clusterapi.docker.cloud.DockerSettings;
 import io.clusterapi.docker.cloud.Subnet;
@@ -25,7 +28,6 @@ import io.clusterapi.simulator.docker.EngineApi;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.smallrye.mutiny.Uni;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,7 +71,7 @@ final class DockerFixture implements PoolFixture {
         key ->
             new Engine(
                 () -> reachable ? host(around.simulator()) : "none",
-                Duration.ofSeconds(10),
+                CALL_TIMEOUT,
                 around.limiter()));
   }
 
@@ -79,7 +81,7 @@ final class DockerFixture implements PoolFixture {
 
   /** Calls the engine as another user of it would. */
   <T> T call(ProviderRun run, Function<Engine, Uni<T>> call) {
-    return call.apply(engine(run.surroundings())).await().atMost(Duration.ofSeconds(10));
+    return call.apply(engine(run.surroundings())).await().atMost(PATIENCE);
   }
 
   /** Lets the services reach the containers only through published ports. */

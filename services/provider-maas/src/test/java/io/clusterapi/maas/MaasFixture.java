@@ -1,5 +1,6 @@
 package io.clusterapi.maas;
 
+import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.maas.cloud.MaasClient;
@@ -35,7 +36,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,7 +64,7 @@ final class MaasFixture implements ProviderFixture {
             new MaasSettings(
                 Optional.of(around.simulator().uri().resolve("/MAAS")),
                 () -> credentials ? Optional.of(key) : Optional.empty(),
-                Duration.ofSeconds(10),
+                CALL_TIMEOUT,
                 true),
             around.credentials().restart().logins(),
             around.limiter(),

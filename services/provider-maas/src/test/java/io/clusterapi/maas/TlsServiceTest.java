@@ -1,5 +1,6 @@
 package io.clusterapi.maas;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.embedded.test.EmbeddedStack;
@@ -105,7 +106,7 @@ class TlsServiceTest {
     return WholeAnswer.of(client, options, null)
         .toCompletionStage()
         .toCompletableFuture()
-        .get(20, TimeUnit.SECONDS)
+        .get(PATIENCE.toSeconds(), TimeUnit.SECONDS)
         .code();
   }
 }

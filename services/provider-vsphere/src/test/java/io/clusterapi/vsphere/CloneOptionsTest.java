@@ -1,7 +1,7 @@
 package io.clusterapi.vsphere;
 
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachineSpec;

@@ -1,7 +1,7 @@
 package io.clusterapi.vsphere;
 
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.provider.contract.OnSimulator;
 import io.clusterapi.provider.contract.ProviderRun;
@@ -20,8 +20,6 @@ class LongClonesTest extends OnSimulator<VSphereFixture> {
 
   /** So often the provider asks for the running clone before it ends. */
   private static final int READS = 3;
-
-  private static final Duration PATIENCE = Duration.ofSeconds(25);
 
   LongClonesTest() {
     super(new VSphereFixture(CLONE));
@@ -96,11 +94,9 @@ class LongClonesTest extends OnSimulator<VSphereFixture> {
     CompletableFuture<Void> ended =
         CompletableFuture.runAsync(
             () -> {
-              await().atMost(PATIENCE).until(() -> countCalls("CloneVM_Task") > 0);
+              await().until(() -> countCalls("CloneVM_Task") > 0);
               int before = countCalls("RetrievePropertiesEx");
-              await()
-                  .atMost(PATIENCE)
-                  .until(() -> countCalls("RetrievePropertiesEx") >= before + READS);
+              await().until(() -> countCalls("RetrievePropertiesEx") >= before + READS);
               cloud.simulator().skip(CLONE);
             });
     steps.run();

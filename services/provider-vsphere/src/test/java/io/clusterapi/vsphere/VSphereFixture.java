@@ -1,5 +1,7 @@
 package io.clusterapi.vsphere;
 
+import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
+
 import io.clusterapi.loop.credential.Origin;
 import io.clusterapi.model.core.APIEndpoint;
 import io.clusterapi.model.infrastructure.vsphere.VSphereCluster;
@@ -123,7 +125,7 @@ class VSphereFixture implements ProviderFixture {
             Optional.empty(),
             "",
             true,
-            Duration.ofSeconds(10));
+            CALL_TIMEOUT);
     Credentials nameless =
         Credentials.from(
             SecretValues.credentials(around.secrets()),

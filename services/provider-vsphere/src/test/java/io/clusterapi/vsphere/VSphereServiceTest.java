@@ -1,8 +1,8 @@
 package io.clusterapi.vsphere;
 
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.equalTo;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -106,26 +106,21 @@ class VSphereServiceTest extends HttpApiContract {
     life.declare(VSphereCluster.class, CLUSTER);
     life.declare(VSphereMachineTemplate.class, TEMPLATE);
     life.clusterComes();
-    await()
-        .atMost(ServiceLife.PATIENCE)
-        .until(() -> life.is(VSphereDeploymentZone.class, "zone-b", "ready"));
+    await().until(() -> life.is(VSphereDeploymentZone.class, "zone-b", "ready"));
     life.machineComes("virtual-machine", "vsphere://.+");
-    await().atMost(ServiceLife.PATIENCE).until(() -> finalizers("zone-b") == 1);
+    await().until(() -> finalizers("zone-b") == 1);
     assertThat(finalizers("zone-a")).isZero();
     await()
-        .atMost(ServiceLife.PATIENCE)
         .ignoreException(ResourceStore.Conflict.class)
         .untilAsserted(() -> life.delete(VSphereDeploymentZone.class, "zone-b"));
     life.machineGoes("virtual-machine");
     await()
-        .atMost(ServiceLife.PATIENCE)
         .untilAsserted(
             () ->
                 assertThat(life.all(VSphereDeploymentZone.class))
                     .extracting(StoredResource::name)
                     .containsExactly("zone-a"));
     await()
-        .atMost(ServiceLife.PATIENCE)
         .untilAsserted(
             () ->
                 assertThat(life.all(VSphereFailureDomain.class))
@@ -193,7 +188,6 @@ class VSphereServiceTest extends HttpApiContract {
 
   private void awaitTwentyAddresses(long seed) {
     await()
-        .atMost(ServiceLife.PATIENCE)
         .untilAsserted(
             () ->
                 assertThat(all(IPAddress.class))
@@ -217,7 +211,6 @@ class VSphereServiceTest extends HttpApiContract {
 
   private void deleteAndAwaitGone(StoredResource object) {
     await()
-        .atMost(ServiceLife.PATIENCE)
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(10))
         .ignoreException(ResourceStore.Conflict.class)

@@ -1,5 +1,6 @@
 package io.clusterapi.vsphere;
 
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -11,7 +12,6 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.UUID;
-import org.awaitility.Awaitility;
 
 /** Another client of the same vCenter. */
 final class VimByHand {
@@ -32,7 +32,7 @@ final class VimByHand {
   /** Switches a virtual machine off and destroys it. */
   void remove(String moref) {
     call("PowerOffVM_Task", "VirtualMachine", moref, "");
-    Awaitility.await()
+    await()
         .until(
             () -> !call("Destroy_Task", "VirtualMachine", moref, "").contains("InvalidPowerState"));
   }
@@ -71,10 +71,9 @@ final class VimByHand {
         "<uuid>%s</uuid><vmSearch>true</vmSearch><instanceUuid>true</instanceUuid>"
             .formatted(instance);
     String moref =
-        Awaitility.await()
-            .until(() -> reference("FindByUuid", question), found -> found.startsWith("vm-"));
+        await().until(() -> reference("FindByUuid", question), found -> found.startsWith("vm-"));
     call("PowerOnVM_Task", "VirtualMachine", moref, "");
-    Awaitility.await().until(() -> property(moref, "runtime.powerState").contains("poweredOn"));
+    await().until(() -> property(moref, "runtime.powerState").contains("poweredOn"));
     return property(moref, "config.uuid").replaceAll("(?s).*<val[^>]*>([^<]+)<.*", "$1");
   }
 

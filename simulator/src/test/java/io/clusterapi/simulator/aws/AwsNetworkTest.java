@@ -1,8 +1,8 @@
 package io.clusterapi.simulator.aws;
 
+import static io.clusterapi.embedded.test.Patience.await;
 import static io.clusterapi.simulator.AwsClients.code;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.simulator.AwsClients;
 import io.clusterapi.simulator.RecordingKubeadm;

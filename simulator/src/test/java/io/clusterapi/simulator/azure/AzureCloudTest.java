@@ -1,10 +1,10 @@
 package io.clusterapi.simulator.azure;
 
+import static io.clusterapi.embedded.test.Patience.await;
 import static io.clusterapi.simulator.azure.ArmRest.SUBSCRIPTION;
 import static io.clusterapi.simulator.azure.ArmRest.code;
 import static io.clusterapi.simulator.azure.ArmRest.json;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.simulator.RecordingKubeadm;
 import io.clusterapi.simulator.Simulator;

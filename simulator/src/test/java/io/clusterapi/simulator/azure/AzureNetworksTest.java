@@ -1,8 +1,8 @@
 package io.clusterapi.simulator.azure;
 
+import static io.clusterapi.embedded.test.Patience.await;
 import static io.clusterapi.simulator.azure.ArmRest.SUBSCRIPTION;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.clusterapi.simulator.RecordingKubeadm;

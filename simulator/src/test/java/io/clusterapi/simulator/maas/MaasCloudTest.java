@@ -1,7 +1,8 @@
 package io.clusterapi.simulator.maas;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.simulator.RecordingKubeadm;
 import io.clusterapi.simulator.Simulator;
@@ -189,12 +190,19 @@ class MaasCloudTest {
       assertThat(maas.delete(path).status()).isEqualTo(204);
       assertThat(simulator.endpoints().targets(name, 6443)).isEmpty();
     } finally {
-      vertx.close().toCompletionStage().toCompletableFuture().get(5, TimeUnit.SECONDS);
+      vertx
+          .close()
+          .toCompletionStage()
+          .toCompletableFuture()
+          .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
     }
   }
 
   private static List<String> resolve(DnsClient dns, String name) throws Exception {
-    return dns.resolveA(name).toCompletionStage().toCompletableFuture().get(5, TimeUnit.SECONDS);
+    return dns.resolveA(name)
+        .toCompletionStage()
+        .toCompletableFuture()
+        .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }
 
   @Test

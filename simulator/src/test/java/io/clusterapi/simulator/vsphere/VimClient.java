@@ -1,12 +1,13 @@
 package io.clusterapi.simulator.vsphere;
 
+import static io.clusterapi.embedded.test.Patience.await;
+
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.awaitility.Awaitility;
 
 /** Calls vim25 by hand, so that the simulator is not tested by the client it was written for. */
 final class VimClient {
@@ -80,7 +81,7 @@ final class VimClient {
 
   /** Waits until the task has ended; answers its state and the fault it ended with. */
   String ended(String task) {
-    Awaitility.await().until(() -> !property("Task", task, "info.state").contains(">running<"));
+    await().until(() -> !property("Task", task, "info.state").contains(">running<"));
     String error = property("Task", task, "info.error");
     return property("Task", task, "info.state")
         + error.replaceAll("(?s).*<fault xsi:type=\"(\\w+)\">.*", " $1");

@@ -1,8 +1,9 @@
 package io.clusterapi.simulator.workload;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.simulator.workload.pki.Authority;
 import io.clusterapi.simulator.workload.pki.TlsIdentity;
@@ -158,7 +159,7 @@ class AggregatorTest {
     client
         .apiServices()
         .withName("v1.toys.example.org")
-        .waitUntilCondition(AggregatorTest::isAvailable, 30, TimeUnit.SECONDS);
+        .waitUntilCondition(AggregatorTest::isAvailable, PATIENCE.toSeconds(), TimeUnit.SECONDS);
     users.clear();
     GenericKubernetesResource bear =
         client.genericKubernetesResources(TOYS).inNamespace("default").withName("bear").get();

@@ -1,8 +1,10 @@
 package io.clusterapi.simulator.workload;
 
+import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import io.clusterapi.simulator.machine.CommandResult;
@@ -47,7 +49,7 @@ class EtcdOverPortForwardTest {
 
   @BeforeEach
   void start() {
-    cloud = new TestCloud(folder, Duration.ofSeconds(20));
+    cloud = new TestCloud(folder, CALL_TIMEOUT);
     first = cloud.init();
     client = cloud.client();
     cloud.createToken(client, Instant.now().plusSeconds(900));
@@ -87,15 +89,18 @@ class EtcdOverPortForwardTest {
     }
 
     ClusterGrpc.ClusterBlockingStub cluster() {
-      return ClusterGrpc.newBlockingStub(channel).withDeadlineAfter(10, TimeUnit.SECONDS);
+      return ClusterGrpc.newBlockingStub(channel)
+          .withDeadlineAfter(PATIENCE.toSeconds(), TimeUnit.SECONDS);
     }
 
     MaintenanceGrpc.MaintenanceBlockingStub maintenance() {
-      return MaintenanceGrpc.newBlockingStub(channel).withDeadlineAfter(10, TimeUnit.SECONDS);
+      return MaintenanceGrpc.newBlockingStub(channel)
+          .withDeadlineAfter(PATIENCE.toSeconds(), TimeUnit.SECONDS);
     }
 
     KVGrpc.KVBlockingStub keys() {
-      return KVGrpc.newBlockingStub(channel).withDeadlineAfter(10, TimeUnit.SECONDS);
+      return KVGrpc.newBlockingStub(channel)
+          .withDeadlineAfter(PATIENCE.toSeconds(), TimeUnit.SECONDS);
     }
 
     List<Member> members() {

@@ -1,8 +1,9 @@
 package io.clusterapi.simulator.workload;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.simulator.machine.Machine;
 import io.clusterapi.simulator.workload.etcd.EtcdCluster;
@@ -34,7 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The services' own etcd client against the simulated etcd, through a port-forward. */
 class EtcdStorageTest {
   private static final int MIB = 1 << 20;
-  private static final Duration PATIENT = Duration.ofSeconds(30);
   private static final Duration IDLE = Duration.ofSeconds(3);
 
   @TempDir Path folder;
@@ -45,7 +45,7 @@ class EtcdStorageTest {
 
   @BeforeEach
   void start() {
-    cloud = new TestCloud(folder, PATIENT);
+    cloud = new TestCloud(folder, PATIENCE);
     nodes = List.of(cloud.init().hostname());
     simulated = cloud.clusters.findEtcd(cloud.clusters.clusters().get(0).name()).orElseThrow();
   }
@@ -66,7 +66,7 @@ class EtcdStorageTest {
     simulated.alarm(simulated.members().get(1).id(), "CORRUPT", true);
 
     try (SnapshotStream snapshot =
-        connect(PATIENT).snapshot(List.of(nodes.get(0), corrupt.hostname(), sound.hostname()))) {
+        connect(PATIENCE).snapshot(List.of(nodes.get(0), corrupt.hostname(), sound.hostname()))) {
       byte[] file = snapshot.readAllBytes();
 
       assertThat(snapshot.nodeName()).isEqualTo(sound.hostname());
@@ -78,7 +78,7 @@ class EtcdStorageTest {
 
   @Test
   void aDamagedSnapshotNeverEndsNormally() {
-    Etcd etcd = connect(PATIENT);
+    Etcd etcd = connect(PATIENCE);
     assertFails(etcd, SnapshotFault.CUT, "read a snapshot of etcd on " + nodes.get(0));
     assertFails(etcd, SnapshotFault.FLIPPED_BYTE, "does not match etcd's SHA-256");
   }
@@ -108,7 +108,7 @@ class EtcdStorageTest {
 
   @Test
   void aFullDatabaseNeedsCompactionAndDefragmentationBeforeItsAlarmEnds() {
-    Etcd etcd = connect(PATIENT);
+    Etcd etcd = connect(PATIENCE);
     simulated.fill(new Contents(MIB, 2047L * MIB, 0, null));
     var alarm = etcd.view(nodes).alarms().get(0);
 
@@ -137,7 +137,7 @@ class EtcdStorageTest {
   private Etcd connect(Duration callTimeout) {
     clients =
         WorkloadClients.create(
-            new WorkloadSettings(PATIENT, PATIENT, PATIENT, callTimeout, PATIENT, List.of()));
+            new WorkloadSettings(PATIENCE, PATIENCE, PATIENCE, callTimeout, PATIENCE, List.of()));
     TlsIdentity user = cloud.pki.etcd().authority().client("capi", null);
     return clients
         .connect("default/c1", cloud.kubeconfig())

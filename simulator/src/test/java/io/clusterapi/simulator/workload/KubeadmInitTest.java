@@ -1,7 +1,8 @@
 package io.clusterapi.simulator.workload;
 
+import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.simulator.machine.CommandResult;
 import io.clusterapi.simulator.machine.Machine;
@@ -23,7 +24,7 @@ class KubeadmInitTest {
 
   @BeforeEach
   void start() {
-    cloud = new TestCloud(folder, Duration.ofSeconds(20));
+    cloud = new TestCloud(folder, CALL_TIMEOUT);
   }
 
   @AfterEach

@@ -1,7 +1,8 @@
 package io.clusterapi.simulator.workload;
 
+import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.simulator.machine.CommandResult;
 import io.clusterapi.simulator.machine.Machine;
@@ -32,7 +33,7 @@ class KubeadmJoinTest {
 
   @Test
   void aWorkerJoinsWithTheTaintsOfItsConfigurationAndIsInitializedByTheCloud() {
-    cloud(Duration.ofSeconds(20)).init();
+    cloud(CALL_TIMEOUT).init();
     try (KubernetesClient client = cloud.client()) {
       cloud.createToken(client, Instant.now().plusSeconds(900));
       Machine worker = cloud.joinWorker(4);
@@ -104,7 +105,7 @@ class KubeadmJoinTest {
 
   @Test
   void joinWaitsForTheClusterAndForItsToken() {
-    cloud(Duration.ofSeconds(20));
+    cloud(CALL_TIMEOUT);
     Machine worker = cloud.machine(4);
     CompletableFuture<CommandResult> join = cloud.kubeadm(worker, "join", cloud.joinConfig(false));
     cloud.init();
@@ -119,7 +120,7 @@ class KubeadmJoinTest {
 
   @Test
   void aWorkerThatIsDestroyedWhileItJoinsLeavesNoNode() {
-    cloud(Duration.ofSeconds(20)).init();
+    cloud(CALL_TIMEOUT).init();
     Machine worker = cloud.machine(4);
     cloud.destroy(worker);
     try (KubernetesClient client = cloud.client()) {
@@ -150,7 +151,7 @@ class KubeadmJoinTest {
 
   @Test
   void joinRefusesAClusterWhoseAuthorityIsNotPinned() {
-    cloud(Duration.ofSeconds(20)).init();
+    cloud(CALL_TIMEOUT).init();
     String other = "sha256:" + "0".repeat(64);
     String config = cloud.joinConfig(false).replaceAll("sha256:[0-9a-f]+", other);
     CommandResult result = cloud.kubeadm(cloud.machine(4), "join", config).join();
@@ -159,7 +160,7 @@ class KubeadmJoinTest {
 
   @Test
   void aControlPlaneMachineWithoutItsPkiDoesNotJoin() {
-    cloud(Duration.ofSeconds(20)).init();
+    cloud(CALL_TIMEOUT).init();
     try (KubernetesClient client = cloud.client()) {
       cloud.createToken(client, Instant.now().plusSeconds(900));
       CommandResult result = cloud.kubeadm(cloud.machine(2), "join", cloud.joinConfig(true)).join();
@@ -170,7 +171,7 @@ class KubeadmJoinTest {
 
   @Test
   void aMemberHasNeitherNameNorVoteUntilItsEtcdRuns() {
-    cloud = new TestCloud(folder, Duration.ofSeconds(20), Duration.ofSeconds(3));
+    cloud = new TestCloud(folder, CALL_TIMEOUT, Duration.ofSeconds(3));
     cloud.init();
     try (KubernetesClient client = cloud.client()) {
       cloud.createToken(client, Instant.now().plusSeconds(900));
@@ -189,7 +190,7 @@ class KubeadmJoinTest {
 
   @Test
   void clustersContinueAfterARestartAndEndWithTheirLastControlPlaneMachine() {
-    Machine first = cloud(Duration.ofSeconds(20)).init();
+    Machine first = cloud(CALL_TIMEOUT).init();
     try (KubernetesClient client = cloud.client()) {
       cloud.createToken(client, Instant.now().plusSeconds(900));
       Machine second = cloud.joinControlPlane(2);
@@ -214,7 +215,7 @@ class KubeadmJoinTest {
 
   @Test
   void theApiIsServedExactlyWhileARegisteredMachineRunsIt() {
-    Machine first = cloud(Duration.ofSeconds(20)).init();
+    Machine first = cloud(CALL_TIMEOUT).init();
     try (KubernetesClient client = cloud.client()) {
       cloud.createToken(client, Instant.now().plusSeconds(900));
       cloud.deregister(first);

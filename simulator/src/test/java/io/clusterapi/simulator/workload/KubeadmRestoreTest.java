@@ -1,7 +1,8 @@
 package io.clusterapi.simulator.workload;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import io.clusterapi.simulator.cloud.LedgerEntry;
@@ -22,7 +23,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
@@ -37,7 +37,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A machine runs controlplane-svc's restore script on a snapshot of a simulated cluster. */
 class KubeadmRestoreTest {
-  private static final Duration PATIENT = Duration.ofSeconds(30);
   private static final long BUMP = 170_000_000_000_000L;
   private static final String KEY = "07".repeat(32);
   private static final String ACCEPTS_DATA =
@@ -58,7 +57,7 @@ class KubeadmRestoreTest {
 
   @BeforeEach
   void start() throws IOException {
-    cloud = new TestCloud(folder, PATIENT);
+    cloud = new TestCloud(folder, PATIENCE);
     old = cloud.init();
     client = cloud.client();
     cloud.createToken(client, Instant.now().plusSeconds(900));
@@ -181,7 +180,7 @@ class KubeadmRestoreTest {
     TlsIdentity user = cloud.pki.etcd().authority().client("capi", null);
     try (WorkloadClients clients =
             WorkloadClients.create(
-                new WorkloadSettings(PATIENT, PATIENT, PATIENT, PATIENT, PATIENT, List.of()));
+                new WorkloadSettings(PATIENCE, PATIENCE, PATIENCE, PATIENCE, PATIENCE, List.of()));
         SnapshotStream snapshot =
             clients
                 .connect("default/c1", cloud.kubeconfig())

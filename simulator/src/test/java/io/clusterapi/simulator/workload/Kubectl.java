@@ -1,5 +1,7 @@
 package io.clusterapi.simulator.workload;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -44,7 +46,7 @@ final class Kubectl {
       builder.environment().put("HOME", folder.toString());
       builder.redirectOutput(output.toFile());
       Process process = builder.start();
-      if (!process.waitFor(30, TimeUnit.SECONDS)) {
+      if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
         process.destroyForcibly();
         throw new AssertionError("kubectl did not end: " + Files.readString(output));
       }

@@ -1,5 +1,7 @@
 package io.clusterapi.simulator.workload;
 
+import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
+
 import io.clusterapi.simulator.machine.Machine;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
@@ -8,7 +10,6 @@ import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,7 @@ abstract class OnWorkloadCluster {
 
   @BeforeEach
   void start() {
-    cloud = new TestCloud(folder, Duration.ofSeconds(20));
+    cloud = new TestCloud(folder, CALL_TIMEOUT);
     cloud.init();
     client = cloud.client();
     cloud.createToken(client, Instant.now().plusSeconds(900));

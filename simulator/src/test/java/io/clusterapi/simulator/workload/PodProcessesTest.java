@@ -1,8 +1,9 @@
 package io.clusterapi.simulator.workload;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.simulator.workload.image.Image;
 import io.clusterapi.simulator.workload.image.Images;
@@ -22,7 +23,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -36,7 +36,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Pods of known images, as processes of this machine. */
 @Tag("ci")
 class PodProcessesTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
   private static final String GREETING = "/apis/greetings.example.org/v1/greeting";
 
   @TempDir Path folder;
@@ -84,12 +83,11 @@ class PodProcessesTest {
   }
 
   private void awaitGreeting(String text) {
-    await().atMost(PATIENCE).untilAsserted(() -> assertThat(greeting()).contains(text));
+    await().untilAsserted(() -> assertThat(greeting()).contains(text));
   }
 
   private Pod onlyPod(String label) {
     await()
-        .atMost(PATIENCE)
         .until(
             () ->
                 client.pods().inNamespace("default").withLabel(label).list().getItems().size()
@@ -179,7 +177,6 @@ class PodProcessesTest {
     assertThat(client.pods().resource(first).getLog()).contains("listening on");
     process(first).destroyForcibly();
     await()
-        .atMost(PATIENCE)
         .untilAsserted(
             () -> {
               Pod again = client.pods().resource(first).get();
@@ -208,7 +205,6 @@ class PodProcessesTest {
               return deployment;
             });
     await()
-        .atMost(PATIENCE)
         .until(
             () -> {
               // The old Pod serves until the new one does.
@@ -218,7 +214,7 @@ class PodProcessesTest {
 
     ProcessHandle last = process(onlyPod("app=greeting"));
     client.apps().deployments().inNamespace("default").withName("greeting").delete();
-    await().atMost(PATIENCE).until(() -> !last.isAlive());
+    await().until(() -> !last.isAlive());
   }
 
   @Test
@@ -283,9 +279,7 @@ class PodProcessesTest {
                 && pod.getStatus().getPhase().equals("Running"),
         PATIENCE.toSeconds(),
         TimeUnit.SECONDS);
-    await()
-        .atMost(PATIENCE)
-        .untilAsserted(() -> assertThat(memory.getLog()).isEqualTo("memory-0\nmemory-0\n"));
+    await().untilAsserted(() -> assertThat(memory.getLog()).isEqualTo("memory-0\nmemory-0\n"));
 
     ProcessHandle process = process(memory.get());
     cluster.close();
@@ -324,7 +318,6 @@ class PodProcessesTest {
     String address = running.get().getStatus().getPodIP();
     assertThat(address).startsWith("127.");
     await()
-        .atMost(PATIENCE)
         .untilAsserted(
             () -> assertThat(running.getLog()).isEqualTo("host-1 " + address + " 64\na b"));
   }
@@ -353,11 +346,11 @@ class PodProcessesTest {
     ProcessHandle process = process(tidy.get());
     var namespace = client.namespaces().withName("brief");
     namespace.delete();
-    await().atMost(PATIENCE).until(() -> tidy.get().isMarkedForDeletion());
+    await().until(() -> tidy.get().isMarkedForDeletion());
     assertThat(namespace.get().getStatus().getPhase()).isEqualTo("Terminating");
     assertThat(process.isAlive()).isTrue();
     letGo(tidy.get());
-    await().atMost(PATIENCE).until(() -> namespace.get() == null && !process.isAlive());
+    await().until(() -> namespace.get() == null && !process.isAlive());
   }
 
   private void letGo(Pod pod) {
@@ -413,7 +406,9 @@ class PodProcessesTest {
             .inNamespace("default")
             .withName("stranger")
             .waitUntilCondition(
-                one -> !one.getStatus().getContainerStatuses().isEmpty(), 30, TimeUnit.SECONDS);
+                one -> !one.getStatus().getContainerStatuses().isEmpty(),
+                PATIENCE.toSeconds(),
+                TimeUnit.SECONDS);
     assertThat(pod.getStatus().getPhase()).isEqualTo("Pending");
     assertThat(pod.getStatus().getContainerStatuses().get(0).getState().getWaiting().getReason())
         .isEqualTo("ErrImagePull");

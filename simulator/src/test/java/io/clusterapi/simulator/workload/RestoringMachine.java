@@ -1,6 +1,6 @@
 package io.clusterapi.simulator.workload;
 
-import static org.awaitility.Awaitility.await;
+import static io.clusterapi.embedded.test.Patience.await;
 
 import io.clusterapi.simulator.machine.BootSource;
 import io.clusterapi.simulator.machine.CommandResult;
@@ -47,7 +47,6 @@ record RestoringMachine(WorkloadClusters clusters, Machine machine)
     registry.connect(this);
     registry.powerOn(machine, this);
     return await()
-        .atMost(Duration.ofSeconds(60))
         .pollInterval(Duration.ofMillis(20))
         .until(
             () -> registry.consoleLog(machine.id()).orElse(""),

@@ -1,7 +1,8 @@
 package io.clusterapi.simulator.workload;
 
+import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.workload.WorkloadClients;
 import io.clusterapi.workload.WorkloadConnection;
@@ -10,7 +11,6 @@ import io.clusterapi.workload.api.WorkloadSettings;
 import io.clusterapi.workload.node.NodeObservation;
 import io.clusterapi.workload.node.NodeWatch;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 
 /** The services' own watch of Nodes, over HTTP/2, while many Nodes join at once. */
 class SlowWatcherTest extends OnWorkloadCluster {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String BALLAST = "x".repeat(100_000);
 
   private final Set<String> seen = ConcurrentHashMap.newKeySet();
@@ -42,20 +41,28 @@ class SlowWatcherTest extends OnWorkloadCluster {
   }
 
   private void joinWhileNobodyReads(int nodes) {
-    try (WorkloadClients clients = WorkloadClients.create(WorkloadSettings.defaults());
+    try (WorkloadClients clients =
+            WorkloadClients.create(
+                new WorkloadSettings(
+                    CALL_TIMEOUT,
+                    CALL_TIMEOUT,
+                    CALL_TIMEOUT,
+                    CALL_TIMEOUT,
+                    CALL_TIMEOUT,
+                    List.of()));
         WorkloadConnection connection = clients.connect("default/c1", cloud.kubeconfig());
         NodeWatch watch = connection.watchNodes(new Reader())) {
-      await().atMost(PATIENCE).until(() -> !seen.isEmpty());
+      await().until(() -> !seen.isEmpty());
       try {
         join(0);
-        await().atMost(PATIENCE).until(() -> seen.contains("n0"));
+        await().until(() -> seen.contains("n0"));
         for (int number = 1; number < nodes; number++) {
           join(number);
         }
       } finally {
         mayRead.complete(null);
       }
-      await().atMost(PATIENCE).until(() -> seen.size() == nodes + 1);
+      await().until(() -> seen.size() == nodes + 1);
     }
   }
 

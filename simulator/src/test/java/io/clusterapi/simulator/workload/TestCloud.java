@@ -1,5 +1,7 @@
 package io.clusterapi.simulator.workload;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+
 import io.clusterapi.simulator.cloud.Ledger;
 import io.clusterapi.simulator.machine.CommandResult;
 import io.clusterapi.simulator.machine.Endpoints;
@@ -205,7 +207,7 @@ final class TestCloud implements Endpoints, Machines, AutoCloseable {
     return clusters
         .run(machine, List.of(command, "--config", path))
         .toCompletableFuture()
-        .orTimeout(30, TimeUnit.SECONDS);
+        .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }
 
   /** A cluster of one control plane machine, numbered 1. */

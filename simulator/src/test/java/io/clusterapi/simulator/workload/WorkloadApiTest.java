@@ -1,8 +1,9 @@
 package io.clusterapi.simulator.workload;
 
+import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.simulator.machine.Machine;
@@ -22,7 +23,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -138,9 +138,7 @@ class WorkloadApiTest extends OnWorkloadCluster {
       assertThat(informer.getStore().list()).hasSize(3);
       cloud.powerOff(first);
       cloud.joinWorker(4);
-      await()
-          .atMost(Duration.ofSeconds(20))
-          .untilAsserted(() -> assertThat(informer.getStore().list()).hasSize(4));
+      await().untilAsserted(() -> assertThat(informer.getStore().list()).hasSize(4));
     }
   }
 
@@ -273,7 +271,9 @@ class WorkloadApiTest extends OnWorkloadCluster {
     assertThat(kubectl.output("apply", "-f", manifest.toString())).contains("m configured");
     assertThat(kubectl.output("describe", "configmap", "m", "-n", "made")).contains("a:");
     assertThat(kubectl.output("auth", "can-i", "delete", "nodes")).contains("yes");
-    assertThat(kubectl.output("delete", "namespace", "made", "--timeout=10s"))
+    assertThat(
+            kubectl.output(
+                "delete", "namespace", "made", "--timeout=" + CALL_TIMEOUT.toSeconds() + "s"))
         .contains("\"made\" deleted");
     assertThat(kubectl.run("get", "configmap", "m", "-n", "made").output()).contains("not found");
   }

@@ -1,7 +1,8 @@
 package io.clusterapi.simulator.workload;
 
+import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.simulator.machine.Machine;
@@ -39,10 +40,20 @@ class WorkloadPodsTest extends OnWorkloadCluster {
     Machine two = worker(5);
     Kubectl kubectl = new Kubectl(folder, cloud.kubeconfig());
     kubectl.output("-n", "app", "scale", "deployment/web", "--replicas=2");
-    kubectl.output("-n", "app", "rollout", "status", "deployment/web", "--timeout=10s");
+    kubectl.output(
+        "-n",
+        "app",
+        "rollout",
+        "status",
+        "deployment/web",
+        "--timeout=" + CALL_TIMEOUT.toSeconds() + "s");
     assertThat(
             kubectl.output(
-                "drain", one.hostname(), "--ignore-daemonsets", "--force", "--timeout=20s"))
+                "drain",
+                one.hostname(),
+                "--ignore-daemonsets",
+                "--force",
+                "--timeout=" + CALL_TIMEOUT.toSeconds() + "s"))
         .contains("drained");
     await()
         .untilAsserted(

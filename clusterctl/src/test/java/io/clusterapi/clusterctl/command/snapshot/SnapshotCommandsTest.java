@@ -1,5 +1,7 @@
 package io.clusterapi.clusterctl.command.snapshot;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -16,12 +18,10 @@ import io.clusterapi.model.operations.Protection;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -179,7 +179,7 @@ class SnapshotCommandsTest extends CommandTest {
     assertFails("from the snapshot old", "restore", "web", "--yes", "--snapshot=new");
 
     var command = CompletableFuture.supplyAsync(() -> run("snapshot", "restore", "web", "--yes"));
-    Awaitility.await().until(() -> out.toString().contains("  Booting: web-x"));
+    await().until(() -> out.toString().contains("  Booting: web-x"));
     in(restore, Progress.ready("Restored", "it runs"))
         .withObject("/status")
         .put("phase", "Completed")
@@ -187,7 +187,7 @@ class SnapshotCommandsTest extends CommandTest {
     server.put(restore);
     server.put(cluster);
 
-    assertThat(command).succeedsWithin(Duration.ofSeconds(30)).isEqualTo(0);
+    assertThat(command).succeedsWithin(PATIENCE).isEqualTo(0);
     assertThat(out.toString()).contains("Restored: it runs");
     assertThat(server.object(NEW_RESTORE)).isNull();
   }

@@ -1,5 +1,6 @@
 package io.clusterapi.local.cluster;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -120,13 +121,12 @@ class BundleTest {
 
   @Test
   void deletesTheClusterFirstAndThenTheRestInReverseOrder() throws Exception {
-    Thread deletion =
-        new Thread(() -> bundle().delete(api, Duration.ofSeconds(30), said::add), "deletion");
+    Thread deletion = new Thread(() -> bundle().delete(api, PATIENCE, said::add), "deletion");
     deletion.start();
-    assertThat(watched.await(20, TimeUnit.SECONDS)).isTrue();
+    assertThat(watched.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
     assertThat(asked).containsExactly("clusters/demo");
     gone.countDown();
-    deletion.join(20_000);
+    deletion.join(PATIENCE.toMillis());
     assertThat(asked).containsExactly("clusters/demo", "configmaps/last", "configmaps/first");
     assertThat(said)
         .containsExactly(

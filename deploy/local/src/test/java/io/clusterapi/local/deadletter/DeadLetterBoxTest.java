@@ -1,5 +1,6 @@
 package io.clusterapi.local.deadletter;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.embedded.test.EmbeddedServers;
@@ -30,7 +31,7 @@ class DeadLetterBoxTest {
 
   @BeforeEach
   void makeTopics() throws Exception {
-    new TopicCreation(servers, 1, (short) -1).createMissing(Duration.ofSeconds(60));
+    new TopicCreation(servers, 1, (short) -1).createMissing(PATIENCE);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.clusterapi.loop.credential;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.loop.testing.LoginsInMemory;
@@ -172,7 +173,7 @@ class LoginsTest {
   }
 
   private static String outcome(CompletableFuture<String> login) {
-    return login.orTimeout(60, TimeUnit.SECONDS).join();
+    return login.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
   }
 
   private CompletableFuture<String> begin(Logins process, String tenant, String password) {

@@ -1,8 +1,9 @@
 package io.clusterapi.loop.database;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.embedded.Ports;
 import io.clusterapi.embedded.test.EmbeddedServers;
@@ -29,7 +30,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** A real database that is not there yet, falls silent, or takes no writes. */
 @ExtendWith(EmbeddedServers.class)
 class OutageTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
   private static final String CALL_TIMEOUT = "2S";
 
   private final Vertx vertx = Vertx.vertx();
@@ -69,7 +69,7 @@ class OutageTest {
                       tries.incrementAndGet();
                       database.check();
                     }));
-    await().atMost(PATIENCE).until(() -> tries.get() > 1);
+    await().until(() -> tries.get() > 1);
     assertThat(start).isNotDone();
 
     wire.close();
@@ -82,7 +82,6 @@ class OutageTest {
     Pool pool = pool("");
     String slow = "select pg_sleep(0.2)";
     await()
-        .atMost(PATIENCE)
         .pollInSameThread()
         .ignoreExceptions()
         .until(
@@ -95,7 +94,7 @@ class OutageTest {
     wire.answerNewConnections();
 
     assertFailsByOutage(call(pool, "select 1"));
-    await().atMost(PATIENCE).until(() -> pool.size() == 0);
+    await().until(() -> pool.size() == 0);
     get(call(pool, "select 1"));
   }
 
@@ -114,14 +113,10 @@ class OutageTest {
   @Test
   void aConnectionAtRestOutlivesTheDeadline() throws Exception {
     Pool pool = pool("");
-    await()
-        .atMost(PATIENCE)
-        .pollInSameThread()
-        .ignoreExceptions()
-        .until(() -> get(call(pool, "select 1")) != null);
+    await().pollInSameThread().ignoreExceptions().until(() -> get(call(pool, "select 1")) != null);
     assertThatThrownBy(() -> get(call(pool, "select wrong"))).hasMessageContaining("42703");
 
-    await().during(Duration.ofSeconds(3)).atMost(PATIENCE).until(() -> pool.size() == 1);
+    await().during(Duration.ofSeconds(3)).until(() -> pool.size() == 1);
   }
 
   @Test
@@ -138,14 +133,13 @@ class OutageTest {
   void aConnectionThatBecomesReadOnlyIsClosed() throws Exception {
     Pool pool = pool("");
     await()
-        .atMost(PATIENCE)
         .pollInSameThread()
         .ignoreExceptions()
         .until(() -> get(call(pool, "set default_transaction_read_only to on")) != null);
 
     assertFailsByOutage(call(pool, "create table never (a int)"));
 
-    await().atMost(PATIENCE).until(() -> pool.size() == 0);
+    await().until(() -> pool.size() == 0);
   }
 
   private static void assertFailsByOutage(Future<?> call) {

@@ -1,8 +1,9 @@
 package io.clusterapi.loop.database;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.clusterapi.embedded.Ports;
@@ -20,7 +21,6 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** A service behind a real PgBouncer; left out where that program is not on the path. */
 @ExtendWith(EmbeddedServers.class)
 class PoolerTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   @TempDir private Path folder;
 
@@ -54,7 +53,7 @@ class PoolerTest {
   void stop() throws InterruptedException {
     if (pooler != null) {
       pooler.destroy();
-      pooler.waitFor(10, TimeUnit.SECONDS);
+      pooler.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS);
     }
   }
 
@@ -73,14 +72,18 @@ class PoolerTest {
                     .execute()
                     .toCompletionStage()
                     .toCompletableFuture()
-                    .get(30, TimeUnit.SECONDS)
+                    .get(PATIENCE.toSeconds(), TimeUnit.SECONDS)
                     .iterator()
                     .next()
                     .getString(0))
             .isEqualTo("pooled");
       }
     } finally {
-      vertx.close().toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
+      vertx
+          .close()
+          .toCompletionStage()
+          .toCompletableFuture()
+          .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
     }
   }
 
@@ -151,7 +154,7 @@ class PoolerTest {
             .redirectErrorStream(true)
             .redirectOutput(folder.resolve("pgbouncer.log").toFile())
             .start();
-    await().atMost(PATIENCE).until(this::answers);
+    await().until(this::answers);
   }
 
   private boolean answers() {

@@ -1,5 +1,7 @@
 package io.clusterapi.loop.leadership;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+
 import io.clusterapi.loop.database.Database;
 import io.clusterapi.loop.persistence.Commits;
 import io.clusterapi.loop.persistence.Journal;
@@ -60,7 +62,7 @@ public final class HandReplica implements Locks.Work, AutoCloseable {
         new Commits(
             journal, seal, Clock.systemUTC(), leadership, statements, new SimpleMeterRegistry());
     states = new ReceivedStates(pool, statements, commits);
-    new JournalStart(journal).at(journal.positions().await().atMost(Duration.ofSeconds(20))[0]);
+    new JournalStart(journal).at(journal.positions().await().atMost(PATIENCE)[0]);
     announcements.listen(commits::follow, locks::wake, source -> {});
     locks.offer(this);
     ledAtOnce = locks.seek(Duration.ZERO);

@@ -1,8 +1,9 @@
 package io.clusterapi.loop.leadership;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.embedded.test.EmbeddedServers;
 import io.clusterapi.loop.database.Database;
@@ -36,7 +37,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("ci")
 @ExtendWith(EmbeddedServers.class)
 class LeadershipTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final ClusterKey CLUSTER = new ClusterKey("default", "c");
 
   private final String schema = "lead_" + UUID.randomUUID().toString().replace('-', '_');
@@ -282,7 +282,7 @@ class LeadershipTest {
   }
 
   private static void until(Callable<Boolean> fact) {
-    await().atMost(PATIENCE).pollInterval(Duration.ofMillis(10)).until(fact);
+    await().pollInterval(Duration.ofMillis(10)).until(fact);
   }
 
   private static <T> T get(Uni<T> answer) {

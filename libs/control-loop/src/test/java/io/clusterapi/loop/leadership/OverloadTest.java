@@ -1,7 +1,7 @@
 package io.clusterapi.loop.leadership;
 
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.embedded.EmbeddedPostgres;
 import io.clusterapi.embedded.PostgresSettings;
@@ -109,6 +109,6 @@ class OverloadTest {
   }
 
   private static void until(Callable<Boolean> fact) {
-    await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(10)).until(fact);
+    await().pollInterval(Duration.ofMillis(10)).until(fact);
   }
 }

@@ -1,10 +1,10 @@
 package io.clusterapi.loop.messaging;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.embedded.test.EmbeddedServers;
 import io.clusterapi.schemas.kafka.ConsumerLag;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -20,7 +20,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(EmbeddedServers.class)
 class ConsumerLagTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   @Test
   void aGroupWithoutConsumersLagsAlsoInPartitionsThatItNeverRead() throws Exception {

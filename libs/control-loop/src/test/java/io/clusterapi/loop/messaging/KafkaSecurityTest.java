@@ -1,5 +1,6 @@
 package io.clusterapi.loop.messaging;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,7 +13,6 @@ import io.clusterapi.schemas.WrongSetting;
 import io.clusterapi.schemas.kafka.KafkaConnection;
 import io.clusterapi.schemas.kafka.KafkaSetup;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** What a service is told at its start by a broker that wants TLS and a password. */
 @Tag("ci")
 class KafkaSecurityTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   @TempDir private static Path folder;
 

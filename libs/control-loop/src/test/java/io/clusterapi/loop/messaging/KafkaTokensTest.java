@@ -1,5 +1,6 @@
 package io.clusterapi.loop.messaging;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,7 +19,6 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.Signature;
 import java.security.interfaces.RSAPublicKey;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
@@ -33,7 +33,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** A broker that takes tokens, and who gives them out to a client that shows its secret. */
 @Tag("ci")
 class KafkaTokensTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   @TempDir private Path folder;
 

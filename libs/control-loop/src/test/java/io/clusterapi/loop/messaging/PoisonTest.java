@@ -1,7 +1,8 @@
 package io.clusterapi.loop.messaging;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.events.Act;
@@ -68,7 +69,6 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 @WithTestResource(Broker.class)
 class PoisonTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
   private static final String COMMANDS = "capi.bootstrap.commands.v1";
   private static final String FACTS = "capi.cluster.desired.v1";
   // A batch of 1 MiB and 12 bytes is the most a topic takes with the broker's defaults.
@@ -104,7 +104,7 @@ class PoisonTest {
     poison.put("a tombstone with a revision that is no number", tombstone);
 
     assertAllDead(FACTS, poison, record(FACTS, key("good"), good));
-    await().atMost(PATIENCE).until(() -> views("good") == 1);
+    await().until(() -> views("good") == 1);
     assertThat(views("g")).as("what was published on a topic that is not its own").isZero();
   }
 
@@ -136,7 +136,6 @@ class PoisonTest {
 
     assertAllDead(COMMANDS, poison, record(COMMANDS, key("good"), good));
     await()
-        .atMost(PATIENCE)
         .until(
             () ->
                 store
@@ -156,9 +155,8 @@ class PoisonTest {
     assertAllDead(FACTS, Map.of(), record(FACTS, key("newer"), state));
     assertAllDead(COMMANDS, Map.of(), record(COMMANDS, key("newer"), command));
 
-    await().atMost(PATIENCE).until(() -> views("newer") == 1);
+    await().until(() -> views("newer") == 1);
     await()
-        .atMost(PATIENCE)
         .until(
             () ->
                 store
@@ -243,7 +241,7 @@ class PoisonTest {
             .create(Kinds.of(ConfigMap.class), Mapper.toTree(map), List.of())
             .await()
             .atMost(PATIENCE);
-    await().atMost(PATIENCE).until(() -> faults() > before);
+    await().until(() -> faults() > before);
     store.delete(stored, List.of()).await().atMost(PATIENCE);
   }
 
@@ -282,7 +280,6 @@ class PoisonTest {
     Map<String, ConsumerRecord<String, byte[]>> dead = new LinkedHashMap<>();
     try (KafkaConsumer<String, byte[]> consumer = fromTheBeginning(topic + ".dlq")) {
       await()
-          .atMost(PATIENCE)
           .untilAsserted(
               () -> {
                 for (ConsumerRecord<String, byte[]> record :

@@ -1,5 +1,6 @@
 package io.clusterapi.loop.messaging;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.embedded.test.EmbeddedServers;
@@ -23,7 +24,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(EmbeddedServers.class)
 class PredecessorsTest {
   private static final String GROUP = "predecessors-test";
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   /** Half an hour, so that Kafka cannot have done it by itself. */
   private static final String SESSION_MS = Long.toString(Duration.ofMinutes(30).toMillis());

@@ -1,7 +1,7 @@
 package io.clusterapi.loop.messaging;
 
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.loop.Broker;
 import io.quarkus.test.common.WithTestResource;
@@ -35,7 +35,6 @@ import org.junit.jupiter.api.Test;
 @WithTestResource(Broker.class)
 class SendOrderTest {
   private static final Duration OUTAGE = Duration.ofSeconds(4);
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
   private static final List<String> VALUES =
       IntStream.range(0, 30).mapToObj(Integer::toString).toList();
   private static final List<String> CHANNELS = List.of("events", "changes");
@@ -90,7 +89,6 @@ class SendOrderTest {
       consumer.assign(List.of(new TopicPartition(topic, 0)));
       await()
           .pollInSameThread()
-          .atMost(PATIENCE)
           .until(
               () -> {
                 consumer.poll(Duration.ofMillis(200)).forEach(record -> values.add(record.value()));

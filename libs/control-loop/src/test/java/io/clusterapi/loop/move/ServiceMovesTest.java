@@ -1,8 +1,9 @@
 package io.clusterapi.loop.move;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.loop.Broker;
 import io.clusterapi.loop.ConfigMapService;
@@ -32,7 +33,6 @@ import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +45,6 @@ import org.junit.jupiter.api.Test;
 @WithTestResource(Broker.class)
 @Tag("ci")
 class ServiceMovesTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final Kind MAP = Kinds.of(ConfigMap.class);
 
   @Inject MoveParticipant moves;
@@ -59,7 +58,7 @@ class ServiceMovesTest {
   void anOperationStopsInTheSourceAndGoesOnInTheTarget() {
     StoredResource map = create(namespace, "m", Map.of("operation", "never"));
     String id = map.uid() + "/never";
-    await().atMost(PATIENCE).until(() -> !operations.attempts(id).isEmpty());
+    await().until(() -> !operations.attempts(id).isEmpty());
     Move outgoing = held(Side.SOURCE);
     int tries = operations.attempts(id).size();
 
@@ -72,7 +71,7 @@ class ServiceMovesTest {
     assertThat(operations.attempts(id)).hasSize(tries);
     end(incoming, Phase.COMMITTED);
 
-    await().atMost(PATIENCE).until(() -> operations.attempts(id).size() > tries);
+    await().until(() -> operations.attempts(id).size() > tries);
     assertThat(operations.attempts(id).get(tries)).as("it knows of earlier tries").isEqualTo(2);
     assertThat(find("m").uid()).isEqualTo(map.uid());
   }
@@ -97,7 +96,7 @@ class ServiceMovesTest {
     assertThat(find("sent").object().path("data").has("copied")).isFalse();
 
     end(move, Phase.ABORTED);
-    await().atMost(PATIENCE).until(() -> find("sent").object().path("data").has("copied"));
+    await().until(() -> find("sent").object().path("data").has("copied"));
   }
 
   @Test
@@ -161,7 +160,7 @@ class ServiceMovesTest {
   @Test
   void aHeldClusterTakesWritesButNeitherPlansNorActsNorMovesUntilItsRelease() {
     String id = create(namespace, "m", Map.of("operation", "never")).uid() + "/never";
-    await().atMost(PATIENCE).until(() -> !operations.attempts(id).isEmpty());
+    await().until(() -> !operations.attempts(id).isEmpty());
     ClusterName cluster = new ClusterName(namespace, "c");
     Move restore = restoring();
     int tries = operations.attempts(id).size();
@@ -179,8 +178,8 @@ class ServiceMovesTest {
         .hasMessageContaining("release it first");
 
     moves.backups().resume(cluster);
-    await().atMost(PATIENCE).until(() -> find("written").object().path("data").has("copied"));
-    await().atMost(PATIENCE).until(() -> operations.attempts(id).size() > tries);
+    await().until(() -> find("written").object().path("data").has("copied"));
+    await().until(() -> operations.attempts(id).size() > tries);
   }
 
   @Test
@@ -202,14 +201,14 @@ class ServiceMovesTest {
                 new DeletedObject(namespace, "c", "ConfigMap", "owner", "gone", 1, Instant.now())));
     end(restore, Phase.COMMITTED);
 
-    await().atMost(PATIENCE).until(() -> moves.list(namespace).isEmpty());
+    await().until(() -> moves.list(namespace).isEmpty());
   }
 
   private Move restoring() {
     Move move =
         new Move(
             namespace, Side.TARGET, Move.BACKUP, "a file", List.of(namespace), Phase.HELD, false);
-    await().atMost(PATIENCE).until(() -> moves.hold(move));
+    await().until(() -> moves.hold(move));
     return move;
   }
 
@@ -226,12 +225,12 @@ class ServiceMovesTest {
 
   private Move held(Side side) {
     Move move = move(side);
-    await().atMost(PATIENCE).until(() -> moves.hold(move));
+    await().until(() -> moves.hold(move));
     return move;
   }
 
   private void settle(Move move) {
-    await().atMost(PATIENCE).until(() -> moves.publish(move.id()) >= 0 && moves.consume(move.id()));
+    await().until(() -> moves.publish(move.id()) >= 0 && moves.consume(move.id()));
   }
 
   private List<MoveItem> giveUp(Move move) {

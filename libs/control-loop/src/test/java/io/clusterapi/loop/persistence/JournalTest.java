@@ -1,5 +1,6 @@
 package io.clusterapi.loop.persistence;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.schemas.RecordKey;
@@ -57,7 +58,7 @@ class JournalTest {
         journal.follow(
             () -> {
               try {
-                if (committed.await(20, TimeUnit.SECONDS)) {
+                if (committed.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
                   seen.complete(journal.newest());
                 }
               } catch (InterruptedException e) {
@@ -66,7 +67,7 @@ class JournalTest {
             });
     append(journal, 1, 1, KILOBYTE);
     committed.countDown();
-    assertThat(seen.get(20, TimeUnit.SECONDS)).isEqualTo(1);
+    assertThat(seen.get(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isEqualTo(1);
     unfollow.run();
   }
 

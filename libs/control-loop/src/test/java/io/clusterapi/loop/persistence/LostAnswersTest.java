@@ -1,8 +1,9 @@
 package io.clusterapi.loop.persistence;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.embedded.test.EmbeddedServers;
@@ -31,7 +32,6 @@ import io.vertx.mutiny.sqlclient.Tuple;
 import io.vertx.pgclient.PgBuilder;
 import io.vertx.pgclient.PgConnectOptions;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +48,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(EmbeddedServers.class)
 class LostAnswersTest {
   private static final Kind MAP = Kinds.of(ConfigMap.class);
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   private final String schema = "lost_" + UUID.randomUUID().toString().replace('-', '_');
   private final Vertx vertx = Vertx.vertx();
@@ -118,7 +117,7 @@ class LostAnswersTest {
     // That of the commit, and two of looking for what it did.
     toLose.set(3);
     assertThatThrownBy(() -> commit(commits, "b")).hasMessageContaining("Connection closed");
-    await().atMost(PATIENCE).untilAsserted(() -> assertThat(told).containsExactly(2L, 3L));
+    await().untilAsserted(() -> assertThat(told).containsExactly(2L, 3L));
     assertThat(journal.inMemoryAfter(1, 10).orElseThrow())
         .extracting(entry -> entry.resource().name())
         .containsExactly("a", "b");

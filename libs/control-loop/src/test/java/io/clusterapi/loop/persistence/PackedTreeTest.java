@@ -1,5 +1,6 @@
 package io.clusterapi.loop.persistence;
 
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -8,8 +9,6 @@ import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.lang.ref.WeakReference;
-import java.util.concurrent.TimeUnit;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 class PackedTreeTest {
@@ -30,8 +29,7 @@ class PackedTreeTest {
     PackedTree packed = PackedTree.of(tree);
     packed.pack();
     tree = null;
-    Awaitility.await()
-        .atMost(30, TimeUnit.SECONDS)
+    await()
         .until(
             () -> {
               System.gc();

@@ -1,8 +1,9 @@
 package io.clusterapi.loop.persistence;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -46,7 +47,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("ci")
 @ExtendWith(EmbeddedServers.class)
 class PartitionFenceTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final ClusterKey CLUSTER = new ClusterKey("default", "c");
   private static final Set<Integer> ALL = Set.of(0);
 
@@ -277,7 +277,7 @@ class PartitionFenceTest {
   }
 
   private static void until(Callable<Boolean> fact) {
-    await().atMost(PATIENCE).pollInterval(Duration.ofMillis(10)).until(fact);
+    await().pollInterval(Duration.ofMillis(10)).until(fact);
   }
 
   private static <T> T get(Uni<T> answer) {

@@ -1,5 +1,7 @@
 package io.clusterapi.loop.persistence;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.loop.ConfigMapService;
 import io.clusterapi.model.Kind;
@@ -9,7 +11,6 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Inject;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +19,6 @@ import java.util.UUID;
 /** Objects of a cluster that only one test has, in the store of a Quarkus test. */
 abstract class StoreFixture {
   static final Kind MAP = Kinds.of(ConfigMap.class);
-  static final Duration PATIENCE = Duration.ofSeconds(20);
 
   @Inject ResourceStore store;
 

@@ -1,5 +1,6 @@
 package io.clusterapi.loop.persistence;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -164,7 +165,7 @@ class StoreTest extends StoreFixture {
           });
     }
     writers.shutdown();
-    assertThat(writers.awaitTermination(60, TimeUnit.SECONDS)).isTrue();
+    assertThat(writers.awaitTermination(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
     assertThat(successes.get() + conflicts.get()).isEqualTo(320);
     assertThat(successes.get()).isPositive();
     assertThat(find("counter").orElseThrow().object().at("/data/n").asInt())

@@ -1,8 +1,9 @@
 package io.clusterapi.loop.persistence;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.Meta;
@@ -32,7 +33,6 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 @WithTestResource(Broker.class)
 class WatchTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
   private static final Optional<String> NAMESPACE = Optional.of("default");
 
   @Inject ResourceStore store;
@@ -50,7 +50,7 @@ class WatchTest {
     // One that begins in the middle and one that begins afterwards see the same.
     AssertSubscriber<ResourceChange> late = watch(from, Long.MAX_VALUE);
     for (AssertSubscriber<ResourceChange> watch : List.of(live, late)) {
-      await().atMost(PATIENCE).until(() -> mine(watch).size() >= 300);
+      await().until(() -> mine(watch).size() >= 300);
       assertThat(watch.getItems())
           .extracting(change -> change.resource().revision())
           .isSorted()
@@ -67,7 +67,7 @@ class WatchTest {
     writeMany("slow", 2500);
     assertThat(slow.getItems()).hasSize(1);
     slow.request(Long.MAX_VALUE);
-    await().atMost(PATIENCE).until(() -> mine(slow).size() >= 2500);
+    await().until(() -> mine(slow).size() >= 2500);
     assertThat(slow.getItems())
         .extracting(change -> change.resource().revision())
         .isSorted()
@@ -99,14 +99,14 @@ class WatchTest {
     // From the newest it goes on, though the table is empty.
     AssertSubscriber<ResourceChange> fresh = watch(journal.newest(), Long.MAX_VALUE);
     writeMany("fresh", 1);
-    await().atMost(PATIENCE).until(() -> mine(fresh).size() == 1);
+    await().until(() -> mine(fresh).size() == 1);
     fresh.cancel();
   }
 
   @Test
   void whatIsNotYetRelayedIsNotPruned() {
     writeMany("kept", 5);
-    await().atMost(PATIENCE).until(() -> get(journal.positions())[1] >= journal.newest());
+    await().until(() -> get(journal.positions())[1] >= journal.newest());
     long newest = journal.newest();
     // As if a crash had lost the position of the last three.
     get(pool.query("update relay set history = " + newest).execute());
@@ -193,7 +193,7 @@ class WatchTest {
 
   private void prune() {
     // The relay keeps what it has not sent.
-    await().atMost(PATIENCE).until(() -> get(journal.positions())[1] >= journal.newest());
+    await().until(() -> get(journal.positions())[1] >= journal.newest());
     // The history's relay saves its position only every few seconds.
     get(pool.query("update relay set history = position").execute());
     get(pool.query("update journal set committed_at = now() - interval '1 hour'").execute());

@@ -1,10 +1,12 @@
 package io.clusterapi.loop.runtime;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.embedded.test.Patience.await;
 import static io.clusterapi.loop.ConfigMapService.map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
+import io.clusterapi.embedded.test.Patience;
 import io.clusterapi.events.Act;
 import io.clusterapi.events.DiscardBootstrap;
 import io.clusterapi.loop.Broker;
@@ -63,7 +65,6 @@ import org.junit.jupiter.api.Test;
 @TestProfile(ActiveReplicaTest.Active.class)
 @QuarkusTestResource(value = Broker.class, restrictToAnnotatedClass = true)
 class ActiveReplicaTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final Kind MAP = Kinds.of(ConfigMap.class);
 
   public static final class Active implements QuarkusTestProfile {
@@ -180,7 +181,9 @@ class ActiveReplicaTest {
 
     letTheOtherLeave();
 
-    await().atMost(Duration.ofSeconds(30)).until(() -> find(key, "dependant").isEmpty());
+    await()
+        .atMost(Patience.limit(Duration.ofSeconds(30)))
+        .until(() -> find(key, "dependant").isEmpty());
     assertThat(get(rows.keys())).as("clusters with stored rows").doesNotContain(key);
   }
 
@@ -274,7 +277,7 @@ class ActiveReplicaTest {
   }
 
   private static void until(Callable<Boolean> fact) {
-    await().atMost(PATIENCE).until(fact);
+    await().until(fact);
   }
 
   private static <T> T get(Uni<T> answer) {

@@ -1,7 +1,8 @@
 package io.clusterapi.loop.runtime;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.embedded.EmbeddedPostgres;
 import io.clusterapi.embedded.PostgresSettings;
@@ -41,7 +42,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a new owner plans of its stored clusters, and in which order. */
 class BackgroundCheckTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String PASSWORD = "for-tests-only";
 
   private static EmbeddedPostgres postgres;
@@ -155,7 +155,7 @@ class BackgroundCheckTest {
 
     begin();
 
-    await().atMost(PATIENCE).until(() -> plannedWhole.size() == 300);
+    await().until(() -> plannedWhole.size() == 300);
     assertThat(plannedWhole).startsWith("c200", "c100", "c1").doesNotHaveDuplicates();
     assertThat(metrics.get("capi.reconcile.unchecked").gauge().value()).isZero();
   }
@@ -165,7 +165,7 @@ class BackgroundCheckTest {
     store(10_000);
     stuck = Set.of("c1", "c2", "c3", "c4", "c5", "c6", "c7", "c8", "c9");
     begin();
-    await().atMost(PATIENCE).until(() -> !plannedWhole.isEmpty());
+    await().until(() -> !plannedWhole.isEmpty());
 
     queue.submit(key("c10000"), new Input.Due("uid"));
 

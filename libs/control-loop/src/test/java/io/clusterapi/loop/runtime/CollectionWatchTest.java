@@ -1,5 +1,6 @@
 package io.clusterapi.loop.runtime;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -61,7 +62,7 @@ class CollectionWatchTest implements CollectionRequest<String> {
   private void assertComesBack() throws Exception {
     CollectionWatch<String> watch = new CollectionWatch<>(this, store(), timers(), told::add);
     watch.open();
-    Handler<Long> retry = retries.poll(20, TimeUnit.SECONDS);
+    Handler<Long> retry = retries.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
     assertThat(retry).as("a timer for the next try").isNotNull();
     changes = Multi.createFrom().nothing();
     listThrows = false;

@@ -1,5 +1,6 @@
 package io.clusterapi.loop.runtime;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.loop.credential.CredentialChanges;
@@ -92,7 +93,7 @@ class OperationRunnerTest {
           }
           both.countDown();
         });
-    assertThat(both.await(20, TimeUnit.SECONDS)).isTrue();
+    assertThat(both.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
     assertThat(told).containsExactly(Phase.RETRYING, Phase.SUCCEEDED);
   }
 
@@ -137,14 +138,14 @@ class OperationRunnerTest {
             new OperationIntent("op", "u", "Make", "token", "{}"),
             0,
             (key, operation, result) -> told.add(operation.phase()));
-    assertThat(told.poll(20, TimeUnit.SECONDS)).isEqualTo(Phase.RETRYING);
-    assertThat(told.poll(20, TimeUnit.SECONDS)).isEqualTo(Phase.RETRYING);
+    assertThat(told.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isEqualTo(Phase.RETRYING);
+    assertThat(told.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isEqualTo(Phase.RETRYING);
 
     changes.changed(CredentialChanges.secret("team", "other"));
     assertThat(told.poll(200, TimeUnit.MILLISECONDS)).isNull();
     changes.changed(secret);
 
-    assertThat(told.poll(20, TimeUnit.SECONDS)).isEqualTo(Phase.SUCCEEDED);
+    assertThat(told.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isEqualTo(Phase.SUCCEEDED);
   }
 
   @Test
@@ -190,8 +191,10 @@ class OperationRunnerTest {
     CompletableFuture<Void> drained = runner.drain(key -> fence.stopsActs(key.namespace()));
     assertThat(drained).isNotDone();
     answer.complete(OperationResult.done());
-    drained.get(20, TimeUnit.SECONDS);
-    runner.drain(key -> fence.stopsActs(key.namespace())).get(20, TimeUnit.SECONDS);
+    drained.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    runner
+        .drain(key -> fence.stopsActs(key.namespace()))
+        .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
 
     assertThat(ended).containsExactly("under-way");
   }

@@ -1,5 +1,6 @@
 package io.clusterapi.loop.runtime;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static io.clusterapi.loop.ConfigMapService.map;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -66,7 +67,6 @@ import org.junit.jupiter.api.Test;
 @TestProfile(RestartDeletionsTest.OwnTables.class)
 @QuarkusTestResource(value = Broker.class, restrictToAnnotatedClass = true)
 class RestartDeletionsTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
   private static final Kind MAP = Kinds.of(ConfigMap.class);
   private static final String TOPIC = Topics.CLUSTER_DESIRED.name();
 

@@ -1,5 +1,7 @@
 package io.clusterapi.loop.runtime;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.embedded.test.Patience.await;
 import static io.clusterapi.loop.ConfigMapService.BECAUSE;
 import static io.clusterapi.loop.ConfigMapService.map;
 import static io.clusterapi.loop.runtime.TestTopics.deadLetters;
@@ -7,7 +9,6 @@ import static io.clusterapi.loop.runtime.TestTopics.revisionsUntil;
 import static io.clusterapi.loop.runtime.TestTopics.send;
 import static io.clusterapi.loop.runtime.TestTopics.servers;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.events.Act;
@@ -63,7 +64,6 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 @WithTestResource(Broker.class)
 class ServiceTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
   private static final Kind MAP = Kinds.of(ConfigMap.class);
   private static final String COMMANDS = "capi.bootstrap.commands.v1";
   private static final String STATES = "capi.cluster.desired.v1";
@@ -116,7 +116,7 @@ class ServiceTest {
   @Test
   void anOperationIsRunAndItsOutcomeTaken() {
     StoredResource map = create("m", Map.of("operation", "ok"));
-    await().atMost(PATIENCE).until(() -> data("m").containsKey("outcome"));
+    await().until(() -> data("m").containsKey("outcome"));
     assertThat(data("m")).containsEntry("outcome", "done").containsEntry("attempts", "1");
     assertThat(operations.attempts(map.uid() + "/ok")).containsExactly(1);
     assertThat(rows("operation", map.uid())).isZero();
@@ -125,7 +125,7 @@ class ServiceTest {
   @Test
   void aFailedTryIsRepeatedUntilItSucceeds() {
     StoredResource map = create("m", Map.of("operation", "twice-then-ok"));
-    await().atMost(PATIENCE).until(() -> data("m").containsKey("outcome"));
+    await().until(() -> data("m").containsKey("outcome"));
     assertThat(data("m")).containsEntry("outcome", "done").containsEntry("attempts", "3");
     assertThat(operations.attempts(map.uid() + "/twice-then-ok")).containsExactly(1, 2, 3);
   }
@@ -133,7 +133,7 @@ class ServiceTest {
   @Test
   void aTerminalFailureIsNotRepeated() {
     StoredResource map = create("m", Map.of("operation", "terminal"));
-    await().atMost(PATIENCE).until(() -> data("m").containsKey("outcome"));
+    await().until(() -> data("m").containsKey("outcome"));
     assertThat(data("m")).containsEntry("outcome", "Forbidden");
     assertThat(operations.attempts(map.uid() + "/terminal")).containsExactly(1);
   }
@@ -142,9 +142,8 @@ class ServiceTest {
   void operationsOfOneThatIsGoneAreTriedNoMore() {
     StoredResource map = create("m", Map.of("operation", "never"));
     String id = map.uid() + "/never";
-    await().atMost(PATIENCE).until(() -> operations.attempts(id).size() >= 2);
+    await().until(() -> operations.attempts(id).size() >= 2);
     await()
-        .atMost(PATIENCE)
         .ignoreExceptionsInstanceOf(ResourceStore.Conflict.class)
         .until(
             () -> {
@@ -152,13 +151,10 @@ class ServiceTest {
               now.ifPresent(there -> get(store.delete(there, List.of(BECAUSE))));
               return now.isEmpty();
             });
-    await().atMost(PATIENCE).until(() -> rows("operation", map.uid()) == 0);
+    await().until(() -> rows("operation", map.uid()) == 0);
     int tries = operations.attempts(id).size();
     // Longer than the backoff of the next tries would be.
-    await()
-        .during(Duration.ofSeconds(3))
-        .atMost(Duration.ofSeconds(5))
-        .until(() -> operations.attempts(id).size() <= tries + 1);
+    await().during(Duration.ofSeconds(3)).until(() -> operations.attempts(id).size() <= tries + 1);
   }
 
   @Test
@@ -173,7 +169,7 @@ class ServiceTest {
                     + " values ($1, $2, 'default', $3, 'scripted', 'token', 'ok')")
             .execute(Tuple.of(id, other + "-owner", other)));
     queue.replan(new ClusterKey("default", other));
-    await().atMost(PATIENCE).until(() -> !operations.attempts(id).isEmpty());
+    await().until(() -> !operations.attempts(id).isEmpty());
     assertThat(operations.attempts(id)).containsExactly(2);
     assertThat(map.cluster()).isEqualTo(cluster);
   }
@@ -187,12 +183,9 @@ class ServiceTest {
             snapshot ->
                 List.of(new Effect.Create(map(cluster, "patient." + cluster, Map.of()), BECAUSE)));
     var taken = command.subscribeAsCompletionStage();
-    await()
-        .during(Duration.ofSeconds(1))
-        .atMost(Duration.ofSeconds(3))
-        .until(() -> !taken.isDone());
+    await().during(Duration.ofSeconds(1)).until(() -> !taken.isDone());
     get(pool.query("alter function commit_transition_away rename to commit_transition").execute());
-    await().atMost(PATIENCE).until(taken::isDone);
+    await().until(taken::isDone);
     assertThat(find("patient")).isPresent();
   }
 
@@ -241,7 +234,7 @@ class ServiceTest {
     ConfigMap nobodys = map(cluster, "moved." + cluster, Map.of("copy", "x"));
     nobodys.getMetadata().setLabels(Map.of());
     StoredResource born = get(store.create(MAP, Mapper.toTree(nobodys), List.of(BECAUSE)));
-    await().atMost(PATIENCE).until(() -> data("moved").containsKey("copied"));
+    await().until(() -> data("moved").containsKey("copied"));
     ConfigMap adopted = Mapper.fromTree(find("moved").orElseThrow().object(), ConfigMap.class);
     adopted.getMetadata().setLabels(Map.of(ConfigMapService.CLUSTER_LABEL, cluster));
     get(store.replace(find("moved").orElseThrow(), Mapper.toTree(adopted), List.of(BECAUSE)));
@@ -283,12 +276,11 @@ class ServiceTest {
     map = replace(map, Map.of("n", "1"));
     long last = map.revision();
     revisionsUntil(key("m"), last);
-    await().atMost(PATIENCE).until(() -> get(journal.positions())[1] >= last);
+    await().until(() -> get(journal.positions())[1] >= last);
     // Started again from a position saved too early, it sends again.
     relay.start(last - 2);
-    await().atMost(PATIENCE).until(() -> relay.position() >= journal.newest());
+    await().until(() -> relay.position() >= journal.newest());
     await()
-        .atMost(PATIENCE)
         .until(() -> revisionsUntil(key("m"), last).stream().filter(r -> r == last).count() == 2);
   }
 
@@ -316,19 +308,17 @@ class ServiceTest {
     }
     long last = map.revision();
     List<Long> revisions = revisionsUntil(key("m"), last);
-    await().atMost(PATIENCE).until(() -> relay.position() >= journal.newest());
+    await().until(() -> relay.position() >= journal.newest());
     double failedBefore = countFailedSends();
 
     broker.refuseRecords(
         Topics.RESOURCE_CHANGED.name(),
         () -> {
           relay.start(revisions.get(0) - 1);
-          await()
-              .atMost(PATIENCE)
-              .until(() -> countFailedSends() > failedBefore + revisions.size());
+          await().until(() -> countFailedSends() > failedBefore + revisions.size());
         });
 
-    await().atMost(PATIENCE).until(() -> relay.position() >= last);
+    await().until(() -> relay.position() >= last);
     long next = replace(map, Map.of("n", "next")).revision();
     assertThat(revisionsUntil(key("m"), next).subList(revisions.size(), 2 * revisions.size()))
         .isEqualTo(revisions);
@@ -339,11 +329,11 @@ class ServiceTest {
     DiscardBootstrap command = command("made", UUID.randomUUID().toString());
     send(COMMANDS, key("made"), codec.encode(command));
     send(COMMANDS, key("made"), codec.encode(command));
-    await().atMost(PATIENCE).until(() -> find("made").isPresent());
+    await().until(() -> find("made").isPresent());
     get(store.delete(find("made").orElseThrow(), List.of(BECAUSE)));
     send(COMMANDS, key("made"), codec.encode(command));
     send(COMMANDS, key("after"), codec.encode(command("after", UUID.randomUUID().toString())));
-    await().atMost(PATIENCE).until(() -> find("after").isPresent());
+    await().until(() -> find("after").isPresent());
     assertThat(find("made")).isEmpty();
   }
 
@@ -353,23 +343,22 @@ class ServiceTest {
     held.setCluster(cluster + "-other");
     try {
       send(COMMANDS, key("same partition"), codec.encode(held));
-      assertThat(ConfigMapService.HELD.tryAcquire(40, TimeUnit.SECONDS)).isTrue();
+      assertThat(ConfigMapService.HELD.tryAcquire(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
       send(COMMANDS, key("same partition"), codec.encode(command("passing", "id-" + cluster)));
-      await().atMost(PATIENCE).until(() -> find("passing").isPresent());
+      await().until(() -> find("passing").isPresent());
       assertThat(find("held")).isEmpty();
     } finally {
       ConfigMapService.RELEASED.release();
     }
-    await().atMost(PATIENCE).until(() -> find("held").isPresent());
+    await().until(() -> find("held").isPresent());
   }
 
   @Test
   void whatWasHandledIsCommittedSoThatASuccessorBeginsBehindIt() throws Exception {
     send(COMMANDS, key("last"), codec.encode(command("last", UUID.randomUUID().toString())));
-    await().atMost(PATIENCE).until(() -> find("last").isPresent());
+    await().until(() -> find("last").isPresent());
     try (Admin admin = Admin.create(Map.of("bootstrap.servers", servers()))) {
       await()
-          .atMost(PATIENCE)
           .untilAsserted(
               () -> {
                 Map<TopicPartition, OffsetAndMetadata> committed =
@@ -399,7 +388,7 @@ class ServiceTest {
     send(COMMANDS, key("x"), null);
     send(COMMANDS, key("unwilling"), codec.encode(unwilling));
     send(COMMANDS, key("next"), codec.encode(command("next", UUID.randomUUID().toString())));
-    await().atMost(PATIENCE).until(() -> find("next").isPresent());
+    await().until(() -> find("next").isPresent());
     List<Map<String, String>> dead = deadLetters(COMMANDS, cluster, 3);
     assertThat(dead)
         .allSatisfy(

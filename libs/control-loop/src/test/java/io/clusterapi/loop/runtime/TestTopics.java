@@ -1,6 +1,7 @@
 package io.clusterapi.loop.runtime;
 
-import static org.awaitility.Awaitility.await;
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.embedded.test.Patience.await;
 
 import io.clusterapi.events.ResourceChanged;
 import io.clusterapi.schemas.EventCodec;
@@ -24,7 +25,6 @@ import org.eclipse.microprofile.config.ConfigProvider;
 
 /** Reads and writes the topics of the broker of a Quarkus test. */
 final class TestTopics {
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
   private static final String CHANGES = "capi.resource.changed.v1";
   private static final EventCodec CODEC = new EventCodec();
 
@@ -35,7 +35,6 @@ final class TestTopics {
     List<Map<String, String>> found = new ArrayList<>();
     try (KafkaConsumer<String, byte[]> consumer = consumer(topic + ".dlq")) {
       await()
-          .atMost(PATIENCE)
           .until(
               () -> {
                 for (ConsumerRecord<String, byte[]> record :
@@ -63,7 +62,6 @@ final class TestTopics {
     List<Long> revisions = new ArrayList<>();
     try (KafkaConsumer<String, byte[]> consumer = consumer(CHANGES)) {
       await()
-          .atMost(PATIENCE)
           .until(
               () -> {
                 boolean quiet = true;
@@ -104,7 +102,9 @@ final class TestTopics {
             Map.of("bootstrap.servers", servers(), "linger.ms", 0),
             new StringSerializer(),
             new ByteArraySerializer())) {
-      producer.send(new ProducerRecord<>(topic, key, value)).get(20, TimeUnit.SECONDS);
+      producer
+          .send(new ProducerRecord<>(topic, key, value))
+          .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
     }
   }
 

@@ -1,8 +1,8 @@
 package io.clusterapi.loop.testing;
 
+import static io.clusterapi.embedded.test.Patience.await;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.anyOf;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
@@ -25,7 +25,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.logging.Level;
 import java.util.stream.Stream;
@@ -160,10 +159,7 @@ public abstract class HttpApiContract {
     assertThat(events).contains("\"MODIFIED\"", "\"step\":\"2\"");
 
     caller().delete(path).then().statusCode(200);
-    await()
-        .atMost(Duration.ofSeconds(40))
-        .pollInSameThread()
-        .untilAsserted(() -> caller().get(path).then().statusCode(404));
+    await().pollInSameThread().untilAsserted(() -> caller().get(path).then().statusCode(404));
   }
 
   @Test

@@ -1,5 +1,7 @@
 package io.clusterapi.loop.testing;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+
 import io.clusterapi.schemas.ClusterPartitioner;
 import io.clusterapi.schemas.EventCodec;
 import io.clusterapi.schemas.RecordKey;
@@ -27,7 +29,6 @@ import org.eclipse.microprofile.config.ConfigProvider;
 
 /** Plays the other services on the broker. */
 public final class Neighbours implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private final EventCodec codec = new EventCodec();
   private final String servers =
@@ -47,14 +48,14 @@ public final class Neighbours implements AutoCloseable {
   public void publish(String topic, String key, SpecificRecord state) throws Exception {
     producer
         .send(new ProducerRecord<>(topic, key, state == null ? null : codec.encode(state)))
-        .get(10, TimeUnit.SECONDS);
+        .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }
 
   /** Tells the end of an object, as its owner does. */
   public void end(String topic, String key, String uid) throws Exception {
     var tombstone = new ProducerRecord<String, byte[]>(topic, key, null);
     tombstone.headers().add("capi-deleted-uid", uid.getBytes(StandardCharsets.UTF_8));
-    producer.send(tombstone).get(10, TimeUnit.SECONDS);
+    producer.send(tombstone).get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }
 
   /** Reads a topic from its beginning until there are so many records of a type for a cluster. */

@@ -1,7 +1,7 @@
 package io.clusterapi.provider.contract;
 
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.events.Condition;
 import io.clusterapi.events.ConditionStatus;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.embedded.test.Patience;
 import io.clusterapi.loop.move.Surveyor.Survey;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.model.Groups;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -140,11 +140,7 @@ public abstract class InheritanceContract<F extends ProviderFixture> extends OnS
 
   /** Waits until the simulated cloud has finished something. */
   protected static void await(Callable<Boolean> done) {
-    Awaitility.await()
-        .pollDelay(Duration.ZERO)
-        .pollInterval(Duration.ofMillis(10))
-        .atMost(Duration.ofSeconds(30))
-        .until(done);
+    Patience.await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(10)).until(done);
   }
 
   /** Reads JSON with single quotes. */

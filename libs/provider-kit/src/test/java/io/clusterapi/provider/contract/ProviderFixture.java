@@ -7,7 +7,6 @@ import io.clusterapi.simulator.Simulator;
 import io.clusterapi.simulator.SimulatorSettings;
 import io.clusterapi.simulator.cloud.LedgerEntry;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -155,9 +154,4 @@ public interface ProviderFixture extends AutoCloseable {
 
   @Override
   void close();
-
-  /** How much real time a run may take to reach a state. */
-  default Duration patience() {
-    return ProviderProcess.PATIENCE;
-  }
 }

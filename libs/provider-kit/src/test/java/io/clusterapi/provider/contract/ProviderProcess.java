@@ -1,5 +1,7 @@
 package io.clusterapi.provider.contract;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+
 import io.clusterapi.loop.credential.CredentialChanges;
 import io.clusterapi.loop.move.Surveyor;
 import io.clusterapi.loop.operation.OperationFailure;
@@ -26,8 +28,6 @@ import java.util.Set;
  * One process of a provider, with everything that it keeps in memory and loses when it is killed.
  */
 final class ProviderProcess {
-  /** The real time limit of one call. */
-  static final Duration PATIENCE = Duration.ofSeconds(30);
 
   /** How long an unanswered creation is searched for; longer than reads are stale in the suite. */
   static final Duration SETTLE = Duration.ofSeconds(10);

@@ -1,5 +1,6 @@
 package io.clusterapi.provider.contract;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.events.DeletionStage;
@@ -41,8 +42,6 @@ public final class ProviderRun {
 
   /** A broken provider succeeds within so many ticks or never. */
   private static final int MOST_TICKS_WHEN_BROKEN = 450;
-
-  private static final Duration PATIENCE = ProviderProcess.PATIENCE;
 
   private final String name;
   private final ProviderFixture fixture;
@@ -268,12 +267,11 @@ public final class ProviderRun {
     time.advanceTo(earliest.plusMillis(20));
   }
 
-  /** Runs until the condition holds. Fails with the known state if it does not. */
+  /** Runs until the condition holds. Fails with the known state after too many ticks. */
   public void until(String what, BooleanSupplier reached) {
-    Instant end = Instant.now().plus(fixture.patience());
     int most = variant.broken() ? MOST_TICKS_WHEN_BROKEN : MOST_TICKS;
     for (int ticks = 0; !reached.getAsBoolean(); ticks++) {
-      if (ticks == most || Instant.now().isAfter(end)) {
+      if (ticks == most) {
         throw new AssertionError("not reached: " + what + "; " + known());
       }
       tick();

@@ -1,7 +1,8 @@
 package io.clusterapi.provider.contract;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.events.Act;
@@ -30,7 +31,6 @@ import io.clusterapi.schemas.EventCodec;
 import io.clusterapi.schemas.RecordKey;
 import io.clusterapi.schemas.Topics;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -51,8 +51,6 @@ public final class ServiceLife {
   private enum TestReason implements Reason {
     Test
   }
-
-  public static final Duration PATIENCE = Duration.ofSeconds(40);
 
   private static final List<Note> BECAUSE = List.of(new Note(TestReason.Test, "test"));
 
@@ -109,13 +107,13 @@ public final class ServiceLife {
 
   public void clusterComes() throws Exception {
     publish("capi.cluster.desired.v1", "Cluster", desired());
-    await().atMost(PATIENCE).until(() -> is(clusterType, "demo", ready));
+    await().until(() -> is(clusterType, "demo", ready));
   }
 
   public void machineComes(String host, String providerId) throws Exception {
     publish("capi.machine.desired.v1", "Machine", "cp-0", machine());
     publish(commands(), Kinds.of(machineType).kind(), provision());
-    await().atMost(PATIENCE).until(() -> is(machineType, "cp-0", ready));
+    await().until(() -> is(machineType, "cp-0", ready));
     assertThat(live(host)).isEqualTo(1);
     ObjectNode machine = all(machineType).get(0).object();
     assertThat(machine.at("/spec/providerID").asText()).matches(providerId);
@@ -132,7 +130,7 @@ public final class ServiceLife {
       String key = new RecordKey("", "", "Namespace", "default").toString();
       producer
           .send(new ProducerRecord<>(Topics.RESOURCE_CHANGED.name(), key, namespace))
-          .get(10, TimeUnit.SECONDS);
+          .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
     }
     List<ObjectNode> backup = List.of(removeByForce(machineType), removeByForce(clusterType));
     int resources = SimulatedSurroundings.simulator().ledger().live().size();
@@ -141,7 +139,7 @@ public final class ServiceLife {
       Kind kind = Kinds.findByArgument(object.path("kind").asText()).orElseThrow();
       store.create(kind, object, BECAUSE).await().atMost(PATIENCE);
     }
-    await().atMost(PATIENCE).until(() -> is(machineType, "cp-0", ready));
+    await().until(() -> is(machineType, "cp-0", ready));
     assertThat(live(host)).isEqualTo(1);
     assertThat(SimulatedSurroundings.simulator().ledger().live()).hasSize(resources);
   }
@@ -154,7 +152,6 @@ public final class ServiceLife {
     ObjectNode backup =
         Mapper.toTree(RedeclarationCases.restored(Mapper.fromTree(stored.object(), type)));
     await()
-        .atMost(PATIENCE)
         .ignoreExceptionsInstanceOf(ResourceStore.Conflict.class)
         .until(
             () -> {
@@ -176,7 +173,6 @@ public final class ServiceLife {
   /** Waits until the machine template reports this many CPUs. */
   public void awaitCapacity(String cpus) {
     await()
-        .atMost(PATIENCE)
         .until(
             () ->
                 all(templateType).stream()
@@ -192,15 +188,15 @@ public final class ServiceLife {
 
   public void machineGoes(String host) throws Exception {
     publish(commands(), Kinds.of(machineType).kind(), deprovision());
-    await().atMost(PATIENCE).until(() -> all(machineType).isEmpty());
+    await().until(() -> all(machineType).isEmpty());
     assertThat(live(host)).isZero();
   }
 
   public void clusterGoes() throws Exception {
     publish("capi.cluster.observed.v1", "Cluster", infrastructureStage());
-    await().atMost(PATIENCE).until(() -> all(clusterType).isEmpty());
+    await().until(() -> all(clusterType).isEmpty());
     assertThat(SimulatedSurroundings.simulator().ledger().live()).isEmpty();
-    await().atMost(PATIENCE).until(() -> all(templateType).isEmpty());
+    await().until(() -> all(templateType).isEmpty());
   }
 
   private String commands() {
@@ -323,7 +319,7 @@ public final class ServiceLife {
     try (KafkaProducer<String, byte[]> producer = producer()) {
       producer
           .send(new ProducerRecord<>(topic, key, new EventCodec().encode(record)))
-          .get(10, TimeUnit.SECONDS);
+          .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.clusterapi.provider.driver;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -147,10 +148,7 @@ class LimitedCallsTest {
   }
 
   private String call(Repetition repetition) {
-    return calls
-        .call(ACCOUNT, CALLS, repetition, "Ask", this::answer)
-        .await()
-        .atMost(Duration.ofSeconds(10));
+    return calls.call(ACCOUNT, CALLS, repetition, "Ask", this::answer).await().atMost(PATIENCE);
   }
 
   private CloudFailure failureOf(Repetition repetition) {

@@ -1,5 +1,6 @@
 package io.clusterapi.provider.driver;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -82,7 +83,7 @@ class MissingPartTest {
     return operations
         .run(new OperationTry(new ClusterKey("default", "c"), intent, ++tries))
         .await()
-        .atMost(Duration.ofSeconds(5));
+        .atMost(PATIENCE);
   }
 
   private final class Host implements PartDriver {

@@ -1,5 +1,6 @@
 package io.clusterapi.provider.limit;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.provider.part.Account;
@@ -32,7 +33,7 @@ class NamedTimeTest {
 
   @Test
   void queuedCallsWaitForTheNamedTimeToo() throws Exception {
-    acquire().get(1, TimeUnit.SECONDS);
+    acquire().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
     List<CompletableFuture<Long>> waiting = IntStream.range(0, 4).mapToObj(i -> acquire()).toList();
 
     long before = System.nanoTime();
@@ -57,11 +58,11 @@ class NamedTimeTest {
     limiter
         .acquire(new Account("eu", "other"), CALLS)
         .subscribeAsCompletionStage()
-        .get(1, TimeUnit.SECONDS);
+        .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
     limiter
         .acquire(account, new CallClass("reads", 100, 1))
         .subscribeAsCompletionStage()
-        .get(1, TimeUnit.SECONDS);
+        .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }
 
   private CompletableFuture<Long> acquire() {

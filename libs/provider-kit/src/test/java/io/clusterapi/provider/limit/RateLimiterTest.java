@@ -1,5 +1,6 @@
 package io.clusterapi.provider.limit;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.loop.fairness.Rank;
@@ -62,9 +63,9 @@ class RateLimiterTest {
     assertThat(limiter.acquire(busy, ONE_A_SECOND).subscribeAsCompletionStage()).isDone();
     for (int i = 0; i < 20; i++) {
       Account account = new Account("account-" + i, "");
-      limiter.acquire(account, quick).await().atMost(Duration.ofSeconds(20));
+      limiter.acquire(account, quick).await().atMost(PATIENCE);
       // The bucket is full again after a millisecond.
-      limiter.pause(Duration.ofMillis(5)).await().atMost(Duration.ofSeconds(20));
+      limiter.pause(Duration.ofMillis(5)).await().atMost(PATIENCE);
     }
     assertThat(limiter.kept()).isLessThanOrEqualTo(3);
   }
@@ -74,8 +75,8 @@ class RateLimiterTest {
     RateLimiter limiter = new RateLimiter(scheduler, Clock.systemUTC());
     CallClass quick = new CallClass("quick", 1_000, 1);
     limiter.throttled(account(), quick, Optional.of(Duration.ofHours(1)));
-    limiter.pause(Duration.ofMillis(5)).await().atMost(Duration.ofSeconds(20));
-    limiter.acquire(new Account("other", ""), quick).await().atMost(Duration.ofSeconds(20));
+    limiter.pause(Duration.ofMillis(5)).await().atMost(PATIENCE);
+    limiter.acquire(new Account("other", ""), quick).await().atMost(PATIENCE);
     assertThat(limiter.acquire(account(), quick).subscribeAsCompletionStage()).isNotDone();
   }
 
@@ -102,7 +103,8 @@ class RateLimiterTest {
 
     allWait.complete(null);
 
-    assertThat(before.orTimeout(20, TimeUnit.SECONDS).join() - earlier).isLessThanOrEqualTo(3);
+    assertThat(before.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join() - earlier)
+        .isLessThanOrEqualTo(3);
   }
 
   private static Context contextOf(String namespace, int seniority) {

@@ -1,7 +1,7 @@
 package io.clusterapi.provider.observation;
 
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.provider.driver.PartDriver;
@@ -175,7 +175,7 @@ class ObserverTest {
     intervalsPerObservation = 100;
     cloud.put("id-0", Presence.READY);
     watch(0, PartPhase.FAILED);
-    await().atMost(Duration.ofSeconds(5)).until(() -> !observations.isEmpty());
+    await().until(() -> !observations.isEmpty());
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.clusterapi.http.serving;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -77,15 +78,16 @@ class EventLinesTest {
                       begun.countDown();
                       awaited(goOn);
                     }));
-    assertThat(begun.await(20, TimeUnit.SECONDS)).isTrue();
+    assertThat(begun.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
     CompletableFuture<Buffer> other =
         CompletableFuture.supplyAsync(() -> line(Representation.JSON, "MODIFIED", 8, "other"));
     CompletableFuture<Buffer> same =
         CompletableFuture.supplyAsync(() -> line(Representation.JSON, "MODIFIED", 7, "large"));
-    assertThat(other.get(20, TimeUnit.SECONDS).toString()).contains("other");
+    assertThat(other.get(PATIENCE.toSeconds(), TimeUnit.SECONDS).toString()).contains("other");
     assertThat(large).isNotDone();
     goOn.countDown();
-    assertThat(same.get(20, TimeUnit.SECONDS)).isSameAs(large.get(20, TimeUnit.SECONDS));
+    assertThat(same.get(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+        .isSameAs(large.get(PATIENCE.toSeconds(), TimeUnit.SECONDS));
     assertThat(written).hasValue(2);
   }
 
@@ -124,7 +126,7 @@ class EventLinesTest {
 
   private static void awaited(CountDownLatch latch) {
     try {
-      assertThat(latch.await(20, TimeUnit.SECONDS)).isTrue();
+      assertThat(latch.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
     } catch (InterruptedException e) {
       throw new IllegalStateException(e);
     }

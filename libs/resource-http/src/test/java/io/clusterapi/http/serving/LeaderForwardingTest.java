@@ -1,5 +1,6 @@
 package io.clusterapi.http.serving;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** A process that waits for its turn, the leader beside it, and a client of the first. */
 class LeaderForwardingTest {
-  private static final Duration PATIENCE = Duration.ofMillis(500);
+  private static final Duration BRIEF = Duration.ofMillis(500);
 
   private final Vertx vertx = Vertx.vertx();
   private final HttpClient client = vertx.createHttpClient();
@@ -105,8 +106,8 @@ class LeaderForwardingTest {
           answer.handler(event::complete);
           answer.resume();
         });
-    watch.get(20, TimeUnit.SECONDS).response().write("event");
-    assertThat(event.get(20, TimeUnit.SECONDS)).hasToString("event");
+    watch.get(PATIENCE.toSeconds(), TimeUnit.SECONDS).response().write("event");
+    assertThat(event.get(PATIENCE.toSeconds(), TimeUnit.SECONDS)).hasToString("event");
   }
 
   @Test
@@ -142,7 +143,7 @@ class LeaderForwardingTest {
             .request(options(HttpMethod.GET, "/apis/x?watch=true"))
             .compose(
                 request -> request.send().compose(answer -> answer.handler(first::complete).end()));
-    first.get(20, TimeUnit.SECONDS);
+    first.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
 
     watches.endAll();
 
@@ -151,7 +152,7 @@ class LeaderForwardingTest {
 
   @Test
   void aLeaderThatIsCutOffHoldsNoRequestForEver() throws Exception {
-    answerWithin = PATIENCE;
+    answerWithin = BRIEF;
     process.leader = serve(request -> {});
 
     WholeAnswer answer = ask(HttpMethod.GET, "/apis/x", null);
@@ -189,7 +190,7 @@ class LeaderForwardingTest {
         client,
         request ->
             request.body().onSuccess(body -> request.response().setStatusCode(202).end(body)),
-        PATIENCE,
+        BRIEF,
         answerWithin);
   }
 
@@ -210,6 +211,9 @@ class LeaderForwardingTest {
   }
 
   private static <T> T get(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
+    return future
+        .toCompletionStage()
+        .toCompletableFuture()
+        .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }
 }

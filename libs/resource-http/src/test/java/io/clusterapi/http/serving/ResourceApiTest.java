@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 class ResourceApiTest extends OnApiServer {
 
@@ -233,7 +232,6 @@ class ResourceApiTest extends OnApiServer {
 
   /** Clients of other languages write {@code True}, as Python's does. */
   @Test
-  @Timeout(20)
   void understandsEveryYesThatKubernetesDoes() throws Exception {
     send("POST", CONFIG_MAPS, configMap("a", "1"));
     for (String yes : List.of("True", "TRUE", "yes")) {

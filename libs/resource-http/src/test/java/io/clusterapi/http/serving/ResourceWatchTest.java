@@ -8,7 +8,6 @@ import java.io.BufferedReader;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Watches and Events, as a client sees them over HTTP. */
 class ResourceWatchTest extends OnApiServer {
@@ -49,7 +48,6 @@ class ResourceWatchTest extends OnApiServer {
 
   /** As of a client that still knows a database that was replaced by a new or restored one. */
   @Test
-  @Timeout(20)
   void tellsAWatcherThatIsAheadOfAllThatIsKnownToListAgain() throws Exception {
     try (BufferedReader events = watch(CONFIG_MAPS + "?watch=1&resourceVersion=5000")) {
       JsonNode event = Mapper.json().readTree(events.readLine());

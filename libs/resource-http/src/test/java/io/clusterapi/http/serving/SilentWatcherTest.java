@@ -1,8 +1,10 @@
 package io.clusterapi.http.serving;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import io.clusterapi.embedded.test.Patience;
 import io.clusterapi.loop.persistence.ResourceChange;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
@@ -27,7 +29,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Watchers that have gone without a word, and those that are there and do not read. */
 class SilentWatcherTest {
   private static final Kind CONFIG_MAP = Kinds.of(ConfigMap.class);
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
 
   private final ApiServer server = new ApiServer(Kinds.all());
 
@@ -40,12 +41,15 @@ class SilentWatcherTest {
   @ValueSource(booleans = {true, false})
   void aWatcherThatHasGoneIsForgottenThoughNothingChanges(boolean orderly) throws Exception {
     try (Socket watcher = watch()) {
-      await().atMost(PATIENCE).until(() -> server.store().watcherCount() == 1);
+      await().until(() -> server.store().watcherCount() == 1);
       if (!orderly) {
         watcher.setSoLinger(true, 0);
       }
     }
-    await().atMost(PATIENCE).until(() -> server.store().watcherCount() == 0);
+    // The next bookmark would also find that the watcher has gone.
+    await()
+        .atMost(Patience.limit(Duration.ofSeconds(10)))
+        .until(() -> server.store().watcherCount() == 0);
   }
 
   /** What is sent and not read is the kernel's, which has so much for all connections together. */
@@ -53,7 +57,7 @@ class SilentWatcherTest {
   void littleIsOnItsWayToAWatcherThatDoesNotRead() throws Exception {
     int objects = 12;
     try (Socket watcher = watch()) {
-      await().atMost(PATIENCE).until(() -> server.store().watcherCount() == 1);
+      await().until(() -> server.store().watcherCount() == 1);
       for (int i = 0; i < objects; i++) {
         ConfigMap map =
             new ConfigMapBuilder()
@@ -72,7 +76,7 @@ class SilentWatcherTest {
               .watch(CONFIG_MAP, Optional.of("default"), 100)
               .subscribe()
               .withSubscriber(AssertSubscriber.create(Long.MAX_VALUE));
-      await().atMost(PATIENCE).until(() -> reading.getItems().size() == objects);
+      await().until(() -> reading.getItems().size() == objects);
       try (Socket other = watch()) {
         read(other.getInputStream(), objects * 150_000);
       }

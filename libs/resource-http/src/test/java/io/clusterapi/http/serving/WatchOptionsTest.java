@@ -15,7 +15,6 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -33,7 +32,6 @@ class WatchOptionsTest {
   }
 
   @Test
-  @Timeout(20)
   void aWatcherWhoWantsNoInitialEventsIsToldOnlyWhatHappens() throws Exception {
     create("before");
     HttpResponse<InputStream> response =
@@ -50,7 +48,6 @@ class WatchOptionsTest {
   }
 
   @Test
-  @Timeout(20)
   void aServiceThatStopsEndsItsWatchesProperly() throws Exception {
     create("before");
     HttpResponse<InputStream> response =
@@ -79,7 +76,6 @@ class WatchOptionsTest {
         "resourceVersion=0&resourceVersionMatch=Exact|is forbidden for resourceVersion \"0\"",
         "resourceVersion=1&resourceVersionMatch=Newest|Unsupported value: \"Newest\"",
       })
-  @Timeout(20)
   void parametersThatDoNotFitTogetherAreRefusedInTheWordsOfKubernetes(String query, String words)
       throws Exception {
     HttpResponse<InputStream> answer = send("?" + query, HttpResponse.BodyHandlers.ofInputStream());

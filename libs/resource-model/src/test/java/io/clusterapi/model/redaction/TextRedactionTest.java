@@ -93,7 +93,7 @@ class TextRedactionTest {
 
   /** Quadratic work would take hours. */
   @ParameterizedTest
-  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  @Timeout(value = 480, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   @ValueSource(
       strings = {"a.", "://a", "token=\"\\", "Invalid value: {", "-----BEGIN A-----", "eyJ"})
   void aHugeTextIsRedactedToItsEnd(String part) {

@@ -1,5 +1,6 @@
 package io.clusterapi.workload.etcd;
 
+import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,7 +9,6 @@ import io.clusterapi.workload.api.WorkloadException;
 import io.clusterapi.workload.api.WorkloadException.Problem;
 import io.clusterapi.workload.api.WorkloadSettings;
 import java.net.ConnectException;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -188,11 +188,11 @@ class EtcdTest {
   private Etcd etcd(TestAuthority signer) {
     WorkloadSettings settings =
         new WorkloadSettings(
-            Duration.ofSeconds(5),
-            Duration.ofSeconds(5),
-            Duration.ofSeconds(5),
-            Duration.ofSeconds(5),
-            Duration.ofSeconds(5),
+            CALL_TIMEOUT,
+            CALL_TIMEOUT,
+            CALL_TIMEOUT,
+            CALL_TIMEOUT,
+            CALL_TIMEOUT,
             java.util.List.of());
     return new Etcd("ns/c1", this::tunnel, signer.client("capi"), executor, settings);
   }

@@ -1,12 +1,13 @@
 package io.clusterapi.workload.etcd;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.workload.PatientSettings.PATIENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterapi.workload.WorkloadApi;
 import io.clusterapi.workload.api.ApiConnection;
 import io.clusterapi.workload.api.WorkloadException;
-import io.clusterapi.workload.api.WorkloadSettings;
 import io.clusterapi.workload.node.Component;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -47,7 +48,7 @@ class SpdyTunnelTest {
           WorkloadApi.kubeconfig("http://127.0.0.1:" + port),
           vertx,
           Runnable::run,
-          WorkloadSettings.defaults());
+          PATIENT);
   private final PodTunnels tunnels = new PodTunnels(connection, Component.ETCD, 2379);
 
   @AfterEach
@@ -71,7 +72,7 @@ class SpdyTunnelTest {
   private static String echo(EtcdTunnels.Tunnel tunnel) {
     try (tunnel;
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), tunnel.localPort())) {
-      socket.setSoTimeout(10_000);
+      socket.setSoTimeout((int) PATIENCE.toMillis());
       socket.getOutputStream().write(42);
       int answer = socket.getInputStream().read();
       if (answer < 0) {

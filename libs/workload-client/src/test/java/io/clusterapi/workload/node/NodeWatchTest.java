@@ -1,13 +1,14 @@
 package io.clusterapi.workload.node;
 
+import static io.clusterapi.workload.PatientSettings.PATIENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.embedded.test.Patience;
 import io.clusterapi.workload.WorkloadApi;
 import io.clusterapi.workload.WorkloadClients;
 import io.clusterapi.workload.WorkloadConnection;
 import io.clusterapi.workload.api.WorkloadException;
 import io.clusterapi.workload.api.WorkloadException.Problem;
-import io.clusterapi.workload.api.WorkloadSettings;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
@@ -27,7 +28,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -288,7 +288,7 @@ class NodeWatchTest {
           }
         };
     connection =
-        new WorkloadClients(withVisibleDeadlines, workers, WorkloadSettings.defaults())
+        new WorkloadClients(withVisibleDeadlines, workers, PATIENT)
             .connect("ns/c1", WorkloadApi.kubeconfig("http://127.0.0.1:" + port));
     boolean faulty = !faults.isEmpty();
     watch = connection.watchNodes(known);
@@ -328,10 +328,7 @@ class NodeWatchTest {
   }
 
   private static void await(Callable<Boolean> fact) {
-    Awaitility.await()
-        .pollInterval(Duration.ofMillis(10))
-        .atMost(Duration.ofSeconds(60))
-        .until(fact);
+    Patience.await().pollInterval(Duration.ofMillis(10)).until(fact);
   }
 
   private static String controlPlane(String name, String ready) {

@@ -1,12 +1,12 @@
 package io.clusterapi.workload.survey;
 
+import static io.clusterapi.workload.PatientSettings.PATIENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterapi.workload.WorkloadApi;
 import io.clusterapi.workload.api.ApiConnection;
 import io.clusterapi.workload.api.WorkloadException;
-import io.clusterapi.workload.api.WorkloadSettings;
 import io.clusterapi.workload.etcd.EtcdTunnels;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -160,7 +160,7 @@ class SurveyTest {
             WorkloadApi.kubeconfig("http://127.0.0.1:" + listen(endpoint)),
             vertx,
             Runnable::run,
-            WorkloadSettings.defaults());
+            PATIENT);
     return new Survey(api, this::open, Duration.ofMinutes(1));
   }
 

@@ -1,5 +1,6 @@
 package io.clusterapi.cluster.operation;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -179,6 +180,6 @@ class ExtensionClientTest {
             Mapper.fromTree(
                 (ObjectNode) Manifests.value(yaml, Limits.DEFAULT), ExtensionConfig.class))
         .await()
-        .atMost(Duration.ofSeconds(30));
+        .atMost(PATIENCE);
   }
 }

@@ -1,9 +1,9 @@
 package io.clusterapi.cluster.operation;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.topology.plan.TopologyFailure;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -12,7 +12,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class TopologyThreadsTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
   private final TopologyThreads threads = new TopologyThreads();
 
   @AfterEach

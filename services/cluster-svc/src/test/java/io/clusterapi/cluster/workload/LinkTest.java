@@ -1,12 +1,14 @@
 package io.clusterapi.cluster.workload;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.cluster.planning.state.WorkloadWatchRequest;
 import io.clusterapi.cluster.planning.state.WorkloadWatchRequest.Known;
 import io.clusterapi.cluster.planning.workload.LinkObservation;
 import io.clusterapi.cluster.planning.workload.NodesObservation;
+import io.clusterapi.embedded.test.Patience;
 import io.clusterapi.http.ServiceClient;
 import io.clusterapi.http.tls.InternalTls;
 import io.clusterapi.loop.plan.ClusterKey;
@@ -50,7 +52,9 @@ import org.junit.jupiter.api.Test;
 
 /** A link to an API server of two Nodes, over plain HTTP. */
 class LinkTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  /** Ends before the probe of a link at rest, which would also find a change. */
+  private static final Duration SOON = Patience.limit(Duration.ofSeconds(20));
+
   private static final Instant NOW = Instant.parse("2026-03-01T10:00:00Z");
   private static final ProbePace PACE =
       new ProbePace(
@@ -89,7 +93,11 @@ class LinkTest {
   void stop() throws Exception {
     link.close();
     workers.shutdown();
-    vertx.close().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+    vertx
+        .close()
+        .toCompletionStage()
+        .toCompletableFuture()
+        .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }
 
   @Test
@@ -98,7 +106,7 @@ class LinkTest {
     link = link(SETTLED);
     assertThat(secretsRead).hasValue(0);
     link.open();
-    await().atMost(PATIENCE).until(() -> told.size() >= 2);
+    await().atMost(SOON).until(() -> told.size() >= 2);
     assertThat(told.get(0)).isEqualTo(new LinkObservation(true, "", NOW, true));
     assertThat(((NodesObservation) told.get(1)).nodes())
         .as("the first listing, in one piece")
@@ -113,16 +121,16 @@ class LinkTest {
     listen();
     link = link(SETTLED);
     link.open();
-    await().atMost(PATIENCE).until(() -> nodeWatch != null);
+    await().atMost(SOON).until(() -> nodeWatch != null);
     nodeWatch.write(
         """
         {"type":"ADDED","object":{"apiVersion":"v1","kind":"Node","metadata":{"name":"lost","uid":"u","resourceVersion":"90"}}}
         """);
-    await().atMost(PATIENCE).until(() -> toldNodes().contains("lost"));
+    await().atMost(SOON).until(() -> toldNodes().contains("lost"));
 
     nodeWatch.reset();
 
-    await().atMost(PATIENCE).until(() -> toldNodes().equals(List.of("n1", "n2")));
+    await().atMost(SOON).until(() -> toldNodes().equals(List.of("n1", "n2")));
   }
 
   @Test
@@ -130,13 +138,13 @@ class LinkTest {
     listen();
     link = link(SETTLED);
     link.open();
-    await().atMost(PATIENCE).until(() -> nodeWatch != null && told.size() >= 2);
+    await().atMost(SOON).until(() -> nodeWatch != null && told.size() >= 2);
     HttpServerResponse first = nodeWatch;
 
     kubeconfig = kubeconfig("renewed");
     link.reload();
 
-    await().atMost(PATIENCE).until(() -> nodeWatch != first);
+    await().atMost(SOON).until(() -> nodeWatch != first);
     assertThat(lastAuthorization).isEqualTo("Bearer renewed");
     assertThat(told)
         .filteredOn(LinkObservation.class::isInstance)
@@ -161,12 +169,12 @@ class LinkTest {
     secretOwnerDown = true;
     link = link(SETTLED);
     link.open();
-    await().atMost(PATIENCE).until(() -> secretsRead.get() >= 3);
+    await().atMost(SOON).until(() -> secretsRead.get() >= 3);
     assertThat(told).isEmpty();
 
     secretOwnerDown = false;
 
-    await().atMost(PATIENCE).until(() -> told.contains(new LinkObservation(true, "", NOW, true)));
+    await().atMost(SOON).until(() -> told.contains(new LinkObservation(true, "", NOW, true)));
   }
 
   @Test
@@ -178,7 +186,7 @@ class LinkTest {
     now = NOW.plus(Duration.ofMinutes(6));
 
     await()
-        .atMost(PATIENCE)
+        .atMost(SOON)
         .until(
             () ->
                 told.contains(new LinkObservation(false, "its owner does not answer", NOW, true)));
@@ -192,7 +200,7 @@ class LinkTest {
 
     link.open();
 
-    await().atMost(PATIENCE).until(() -> secretsRead.get() >= 3);
+    await().atMost(SOON).until(() -> secretsRead.get() >= 3);
     assertThat(told).isEmpty();
   }
 
@@ -204,7 +212,7 @@ class LinkTest {
 
     link.open();
 
-    await().atMost(PATIENCE).until(() -> !told.isEmpty());
+    await().atMost(SOON).until(() -> !told.isEmpty());
     assertThat(told.get(0)).isEqualTo(new LinkObservation(true, "", NOW, true));
   }
 
@@ -212,7 +220,7 @@ class LinkTest {
   void aClusterThatDiedMeanwhileAnsweredLastWhenTheServiceBegan() {
     link = link(SETTLED);
     link.open();
-    await().atMost(PATIENCE).until(() -> !told.isEmpty());
+    await().atMost(SOON).until(() -> !told.isEmpty());
     assertThat((LinkObservation) told.get(0))
         .satisfies(
             observation -> {
@@ -226,12 +234,10 @@ class LinkTest {
   void anApiServerThatIsBeingMadeIsAskedAgainWithTheSameKubeconfig() throws Exception {
     link = link(Known.NOTHING);
     link.open();
-    await().atMost(PATIENCE).until(() -> !told.isEmpty());
+    await().atMost(SOON).until(() -> !told.isEmpty());
     assertThat(((LinkObservation) told.get(0)).lastProbeSuccess()).isNull();
     listen();
-    await()
-        .atMost(PATIENCE)
-        .until(() -> told.stream().anyMatch(NodesObservation.class::isInstance));
+    await().atMost(SOON).until(() -> told.stream().anyMatch(NodesObservation.class::isInstance));
     assertThat(told).contains(new LinkObservation(true, "", NOW, false));
     assertThat(secretsRead).hasValue(1);
   }
@@ -241,10 +247,8 @@ class LinkTest {
     listen();
     link = link(Known.NOTHING);
     link.open();
-    await()
-        .atMost(PATIENCE)
-        .until(() -> told.stream().anyMatch(NodesObservation.class::isInstance));
-    await().atMost(PATIENCE).until(() -> nodeWatch != null);
+    await().atMost(SOON).until(() -> told.stream().anyMatch(NodesObservation.class::isInstance));
+    await().atMost(SOON).until(() -> nodeWatch != null);
     Link opened = link;
     synchronized (opened) {
       // As while it is given up or closed, which ends the watch and for that needs its monitor.
@@ -255,7 +259,7 @@ class LinkTest {
           """
               .replace("\n", "")
               .concat("\n"));
-      ThreadInfo teller = await().atMost(PATIENCE).until(this::waitsForTheLink, Objects::nonNull);
+      ThreadInfo teller = await().atMost(SOON).until(this::waitsForTheLink, Objects::nonNull);
       assertThat(teller.getLockedMonitors())
           .extracting(MonitorInfo::getClassName)
           .doesNotContain(NodeWatch.class.getName());
@@ -268,13 +272,11 @@ class LinkTest {
     listen();
     link = link(Known.NOTHING, QUICK);
     link.open();
-    await()
-        .atMost(PATIENCE)
-        .until(() -> told.stream().anyMatch(NodesObservation.class::isInstance));
-    await().atMost(PATIENCE).until(() -> configAsked.get() >= 2);
+    await().atMost(SOON).until(() -> told.stream().anyMatch(NodesObservation.class::isInstance));
+    await().atMost(SOON).until(() -> configAsked.get() >= 2);
     // From now on no Node changes: its network comes by a ClusterResourceSet, which waits for this.
     initialized = true;
-    await().atMost(PATIENCE).until(() -> told.contains(new LinkObservation(true, "", NOW, true)));
+    await().atMost(SOON).until(() -> told.contains(new LinkObservation(true, "", NOW, true)));
   }
 
   @Test
@@ -283,13 +285,11 @@ class LinkTest {
     kubeconfig = new SecretBuilder().withData(Map.of("value", "no base64!")).build();
     link = link(Known.NOTHING);
     link.open();
-    await().atMost(PATIENCE).until(() -> !told.isEmpty());
+    await().atMost(SOON).until(() -> !told.isEmpty());
     assertThat(((LinkObservation) told.get(0)).message())
         .contains("cannot keep the link", "fault ID");
     kubeconfig = kubeconfig();
-    await()
-        .atMost(PATIENCE)
-        .until(() -> told.stream().anyMatch(NodesObservation.class::isInstance));
+    await().atMost(SOON).until(() -> told.stream().anyMatch(NodesObservation.class::isInstance));
   }
 
   private ThreadInfo waitsForTheLink() {
@@ -366,7 +366,7 @@ class LinkTest {
         .listen(port, "127.0.0.1")
         .toCompletionStage()
         .toCompletableFuture()
-        .get(10, TimeUnit.SECONDS);
+        .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }
 
   private void answer(HttpServerRequest request) {

@@ -1,5 +1,6 @@
 package io.clusterapi.controlplane.storage;
 
+import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -37,7 +38,7 @@ class S3StoreTest {
   private Optional<String> trusted = Optional.of(AUTHORITY.certificatePem());
   private String certifiedName = "localhost";
   private boolean allowed = true;
-  private Duration timeout = Duration.ofSeconds(30);
+  private Duration timeout = CALL_TIMEOUT;
 
   @AfterAll
   static void stop() {

@@ -1,9 +1,9 @@
 package io.clusterapi.gateway.access;
 
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
-import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.http.protocol.ApiFailure;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,7 @@
 package io.clusterapi.gateway.http;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.gateway.routing.SocketWatch;
 import io.clusterapi.http.WholeAnswer;
@@ -98,7 +100,7 @@ final class GatewayClient implements AutoCloseable {
             })
         .toCompletionStage()
         .toCompletableFuture()
-        .orTimeout(30, TimeUnit.SECONDS)
+        .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
         .join();
   }
 
@@ -117,7 +119,7 @@ final class GatewayClient implements AutoCloseable {
         .map(answer -> new Reply(answer.code(), answer.body(), answer.response()))
         .toCompletionStage()
         .toCompletableFuture()
-        .orTimeout(30, TimeUnit.SECONDS)
+        .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
         .join();
   }
 
@@ -140,7 +142,7 @@ final class GatewayClient implements AutoCloseable {
                 answer.handler(RecordParser.newDelimited("\n", line -> lines.add(json(line)))))
         .toCompletionStage()
         .toCompletableFuture()
-        .orTimeout(30, TimeUnit.SECONDS)
+        .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
         .join();
     return lines;
   }
@@ -162,7 +164,7 @@ final class GatewayClient implements AutoCloseable {
                                 .onFailure(end::completeExceptionally)))
         .toCompletionStage()
         .toCompletableFuture()
-        .orTimeout(30, TimeUnit.SECONDS)
+        .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
         .join();
     return end;
   }
@@ -180,7 +182,7 @@ final class GatewayClient implements AutoCloseable {
         .connect(options)
         .toCompletionStage()
         .toCompletableFuture()
-        .orTimeout(30, TimeUnit.SECONDS)
+        .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
         .join();
     return messages;
   }

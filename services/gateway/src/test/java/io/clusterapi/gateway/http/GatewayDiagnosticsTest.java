@@ -1,7 +1,7 @@
 package io.clusterapi.gateway.http;
 
+import static io.clusterapi.embedded.test.Patience.await;
 import static io.restassured.RestAssured.given;
-import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.notNullValue;
 
@@ -11,7 +11,6 @@ import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.specification.RequestSpecification;
 import java.net.URL;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** The diagnostics of a running gateway, with a real broker. */
@@ -28,7 +27,6 @@ class GatewayDiagnosticsTest {
   void onlyAReaderOfThePlaneGetsTheSettingsAndTheBrokersAnswer() {
     await()
         .pollInSameThread()
-        .atMost(Duration.ofSeconds(60))
         .untilAsserted(
             () ->
                 as("admin-token")

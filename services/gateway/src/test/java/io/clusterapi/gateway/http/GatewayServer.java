@@ -1,6 +1,6 @@
 package io.clusterapi.gateway.http;
 
-import static org.awaitility.Awaitility.await;
+import static io.clusterapi.embedded.test.Patience.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.gateway.access.Authentication;
@@ -276,7 +276,7 @@ final class GatewayServer implements AutoCloseable {
 
   /** Waits until the gateway has read the settings of its host. */
   void awaitHost() {
-    await().atMost(Duration.ofSeconds(60)).until(() -> hostCluster.orElseThrow().isReady());
+    await().until(() -> hostCluster.orElseThrow().isReady());
   }
 
   ApiServer service(Owner owner) {

@@ -1,9 +1,9 @@
 package io.clusterapi.gateway.http;
 
+import static io.clusterapi.embedded.test.Patience.await;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasItem;
@@ -24,7 +24,6 @@ import java.io.UncheckedIOException;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -88,7 +87,6 @@ class GatewayServiceTest {
         """;
     await()
         .pollInSameThread()
-        .atMost(Duration.ofSeconds(60))
         .untilAsserted(() -> as("").get("/q/health/ready").then().statusCode(200));
 
     as("admin-token")

@@ -1,9 +1,11 @@
 package io.clusterapi.gateway.http;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.embedded.test.Patience;
 import io.clusterapi.gateway.access.TestIssuer;
 import io.clusterapi.gateway.routing.Outages;
 import io.clusterapi.http.WholeAnswer;
@@ -150,7 +152,7 @@ class GatewayTest {
             .onSuccess(r -> r.handler(chunk -> lines.add(chunk.toString())))
             .toCompletionStage()
             .toCompletableFuture()
-            .orTimeout(10, TimeUnit.SECONDS)
+            .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
             .join();
     await().until(() -> gateway.service(Owner.CONTROLPLANE).store().watcherCount() == 1);
     send("POST", CONFIG_MAPS, EDITOR, configMap("w"));
@@ -158,8 +160,9 @@ class GatewayTest {
 
     response.request().connection().close();
 
+    // The next bookmark would also find that the client has gone.
     await()
-        .atMost(Duration.ofSeconds(5))
+        .atMost(Patience.limit(Duration.ofSeconds(5)))
         .until(() -> gateway.service(Owner.CONTROLPLANE).store().watcherCount() == 0);
   }
 
@@ -177,7 +180,7 @@ class GatewayTest {
         .onSuccess(HttpClientResponse::pause)
         .toCompletionStage()
         .toCompletableFuture()
-        .orTimeout(10, TimeUnit.SECONDS)
+        .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
         .join();
     await().until(() -> gateway.service(Owner.CONTROLPLANE).store().watcherCount() == 1);
     // More than the buffers of two connections take, some megabytes each.
@@ -187,9 +190,7 @@ class GatewayTest {
               .replace("}}", "},\"data\":{\"v\":\"" + "x".repeat(900_000) + "\"}}");
       assertThat(send("POST", CONFIG_MAPS, EDITOR, large).code()).isEqualTo(201);
     }
-    await()
-        .atMost(Duration.ofSeconds(10))
-        .until(() -> gateway.service(Owner.CONTROLPLANE).store().watcherCount() == 0);
+    await().until(() -> gateway.service(Owner.CONTROLPLANE).store().watcherCount() == 0);
   }
 
   @Test
@@ -330,7 +331,7 @@ class GatewayTest {
                     answer.handler(RecordParser.newDelimited("\n", line -> lines.add(json(line)))))
             .toCompletionStage()
             .toCompletableFuture()
-            .orTimeout(10, TimeUnit.SECONDS)
+            .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
             .join();
     assertThat(response.statusCode()).isEqualTo(200);
     return lines;
@@ -364,7 +365,7 @@ class GatewayTest {
         .map(answer -> new Reply(answer.code(), json(answer.body()), answer.response()))
         .toCompletionStage()
         .toCompletableFuture()
-        .orTimeout(10, TimeUnit.SECONDS)
+        .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
         .join();
   }
 

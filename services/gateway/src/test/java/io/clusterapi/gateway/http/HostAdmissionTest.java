@@ -1,9 +1,9 @@
 package io.clusterapi.gateway.http;
 
+import static io.clusterapi.embedded.test.Patience.await;
 import static io.clusterapi.gateway.http.WebhookServer.patching;
 import static io.clusterapi.gateway.http.WebhookServer.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;

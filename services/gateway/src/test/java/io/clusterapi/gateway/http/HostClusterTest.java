@@ -1,7 +1,7 @@
 package io.clusterapi.gateway.http;
 
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -113,7 +112,6 @@ class HostClusterTest {
     kubectl.apply(services.replace("\nspec:\n", "\nspec:\n  caBundle: " + authority + "\n"));
     for (String group : List.of("cluster.x-k8s.io", "infrastructure.cluster.x-k8s.io")) {
       await()
-          .atMost(Duration.ofSeconds(90))
           .untilAsserted(
               () ->
                   assertThat(
@@ -190,9 +188,7 @@ class HostClusterTest {
     kubectl.ok("create", "secret", "generic", "data", "--from-literal=value=boot");
     apply(1);
     String secrets = "/api/v1/namespaces/default/secrets";
-    await()
-        .atMost(Duration.ofSeconds(20))
-        .until(() -> gateway.store("GET", secrets + "/data", null).ok());
+    await().until(() -> gateway.store("GET", secrets + "/data", null).ok());
 
     gateway.store(
         "POST",
@@ -205,7 +201,6 @@ class HostClusterTest {
          "data": {"value": "YQ=="}}
         """);
     await()
-        .atMost(Duration.ofSeconds(20))
         .untilAsserted(
             () ->
                 assertThat(

@@ -1,7 +1,7 @@
 package io.clusterapi.gateway.http;
 
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.gateway.api.Answer;
@@ -10,7 +10,6 @@ import io.clusterapi.model.Owner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -231,9 +230,7 @@ class HostSourcesTest {
                         "refuses Secret team/demo-kubeconfig: exceeded quota"));
 
     host.refusal = "";
-    await()
-        .atMost(Duration.ofSeconds(30))
-        .until(() -> host.send("GET", SECRETS + "/demo-kubeconfig", null).code() == 200);
+    await().until(() -> host.send("GET", SECRETS + "/demo-kubeconfig", null).code() == 200);
     await().until(() -> client.get(CLUSTERS + "/demo").body().at("/status/conditions").isEmpty());
   }
 

@@ -1,5 +1,7 @@
 package io.clusterapi.gateway.http;
 
+import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -42,7 +44,8 @@ record Kubectl(Path folder, Path kubeconfig) {
   }
 
   Run run(String... arguments) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of(PROGRAM, "--request-timeout=20s"));
+    List<String> command =
+        new ArrayList<>(List.of(PROGRAM, "--request-timeout=" + CALL_TIMEOUT.toSeconds() + "s"));
     command.addAll(List.of(arguments));
     ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
     builder.redirectErrorStream(true);
@@ -51,7 +54,7 @@ record Kubectl(Path folder, Path kubeconfig) {
     builder.environment().put("KUBECONFIG", kubeconfig.toString());
     builder.environment().put("KUBECACHEDIR", folder.resolve("cache").toString());
     Process process = builder.start();
-    if (!process.waitFor(60, TimeUnit.SECONDS)) {
+    if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
       process.destroyForcibly();
       throw new AssertionError("kubectl did not end: " + command);
     }

@@ -1,5 +1,6 @@
 package io.clusterapi.gateway.http;
 
+import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.model.Owner;
@@ -111,7 +112,12 @@ class KubectlTest {
         "--type=merge",
         "-p",
         "{\"status\":{\"conditions\":[{\"type\":\"Available\",\"status\":\"True\",\"reason\":\"Ok\",\"message\":\"\",\"lastTransitionTime\":\"2026-01-01T00:00:00Z\"}]}}");
-    assertThat(ok("wait", "md/md", "--for=condition=Available", "--timeout=10s"))
+    assertThat(
+            ok(
+                "wait",
+                "md/md",
+                "--for=condition=Available",
+                "--timeout=" + CALL_TIMEOUT.toSeconds() + "s"))
         .contains("condition met");
 
     assertThat(ok("create", "secret", "generic", "s", "--from-literal=a=b")).contains("created");

@@ -1,15 +1,13 @@
 package io.clusterapi.gateway.http;
 
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.gateway.http.GatewayClient.Reply;
 import io.clusterapi.model.Owner;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -53,7 +51,7 @@ class NamespacesTest {
     assertThat(made.body().at("/status/phase").asText()).isEqualTo("Active");
     assertThat(client.get(NAMESPACES + "?labelSelector=team%3Da").body().path("items")).hasSize(1);
     assertThat(client.get(NAMESPACES + "/nobodys").code()).isEqualTo(404);
-    soon()
+    await()
         .untilAsserted(
             () ->
                 assertThat(lines)
@@ -94,7 +92,7 @@ class NamespacesTest {
 
     gateway.namespaces.start();
 
-    soon().untilAsserted(() -> assertThat(client.get(NAMESPACES + "/old").code()).isEqualTo(200));
+    await().untilAsserted(() -> assertThat(client.get(NAMESPACES + "/old").code()).isEqualTo(200));
   }
 
   @Test
@@ -108,7 +106,7 @@ class NamespacesTest {
 
     assertThat(asked.code()).isEqualTo(200);
     assertThat(asked.body().at("/status/phase").asText()).isEqualTo("Terminating");
-    soon()
+    await()
         .untilAsserted(
             () ->
                 assertThat(
@@ -122,7 +120,7 @@ class NamespacesTest {
 
     letGo(clusters + "/demo");
 
-    soon().untilAsserted(() -> assertThat(client.get(NAMESPACES + "/team").code()).isEqualTo(404));
+    await().untilAsserted(() -> assertThat(client.get(NAMESPACES + "/team").code()).isEqualTo(404));
     assertThat(client.get(NAMESPACES + "/team/configmaps").body().path("items")).isEmpty();
   }
 
@@ -148,17 +146,13 @@ class NamespacesTest {
   @Test
   void theDefaultNamespaceStays() {
     gateway.namespaces.start();
-    soon()
+    await()
         .untilAsserted(() -> assertThat(client.get(NAMESPACES + "/default").code()).isEqualTo(200));
 
     Reply refused = client.send("DELETE", NAMESPACES + "/default", GatewayClient.ADMIN, null);
 
     assertThat(refused.code()).isEqualTo(403);
     assertThat(client.send("DELETE", NAMESPACES, GatewayClient.ADMIN, null).code()).isEqualTo(405);
-  }
-
-  private static ConditionFactory soon() {
-    return await().atMost(Duration.ofSeconds(40));
   }
 
   /** As cluster-svc does once nothing of the Cluster is left. */

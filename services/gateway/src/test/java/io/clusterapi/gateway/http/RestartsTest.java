@@ -1,7 +1,8 @@
 package io.clusterapi.gateway.http;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.gateway.access.Authentication;
 import io.clusterapi.gateway.access.Authorization;
@@ -49,7 +50,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** What clients get while the owner of a kind is down. The owner notes the writes that arrive. */
 class RestartsTest {
   private static final String CLUSTERS = "/apis/cluster.x-k8s.io/v1beta2/namespaces/a/clusters";
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private final Vertx vertx = Vertx.vertx();
   private final List<String> arrived = new CopyOnWriteArrayList<>();
@@ -216,7 +216,7 @@ class RestartsTest {
   }
 
   private void awaitWaiting(int count) {
-    await().atMost(PATIENCE).until(() -> forwarding.waits().waiting() == count);
+    await().until(() -> forwarding.waits().waiting() == count);
   }
 
   private static <T> T finish(Future<T> future) {

@@ -1,7 +1,8 @@
 package io.clusterapi.gateway.http;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.gateway.access.User;
 import io.clusterapi.gateway.routing.Forwarding;
@@ -14,7 +15,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServer;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** A watch that is cut is an error for kubectl. A watch that ends is resumed. */
 class WatchEndTest {
   private static final String CONFIG_MAPS = "/api/v1/configmaps?watch=true";
-  private static final Duration SOON = Duration.ofSeconds(20);
 
   @Test
   void watchesEndCleanlyWhenTheGatewayOrTheOwnerStops(@TempDir Path folder) {
@@ -44,18 +43,17 @@ class WatchEndTest {
               .toList();
       // A watch registers just after its head goes out.
       await()
-          .atMost(SOON)
           .until(
               () -> {
                 gateway.forwarding.openWatches().endAll();
                 return watches.stream().allMatch(CompletableFuture::isDone);
               });
-      assertThat(watches).allSatisfy(watch -> assertThat(watch).succeedsWithin(SOON));
+      assertThat(watches).allSatisfy(watch -> assertThat(watch).succeedsWithin(PATIENCE));
 
       CompletableFuture<Buffer> next = client.openWatch(CONFIG_MAPS);
       gateway.service(Owner.CONTROLPLANE).close();
 
-      assertThat(next).succeedsWithin(SOON);
+      assertThat(next).succeedsWithin(PATIENCE);
     }
   }
 
@@ -97,7 +95,7 @@ class WatchEndTest {
   private static <T> T finish(Future<T> work) {
     return work.toCompletionStage()
         .toCompletableFuture()
-        .orTimeout(SOON.toSeconds(), TimeUnit.SECONDS)
+        .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
         .join();
   }
 }

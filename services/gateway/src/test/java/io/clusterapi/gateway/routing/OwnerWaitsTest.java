@@ -1,8 +1,10 @@
 package io.clusterapi.gateway.routing;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import io.clusterapi.embedded.test.Patience;
 import io.clusterapi.http.InternalToken;
 import io.clusterapi.http.tls.InternalTls;
 import io.clusterapi.model.Owner;
@@ -90,7 +92,7 @@ class OwnerWaitsTest {
     OwnerWaits waits = new Forwarding(vertx, NO_TLS, owners(url), TOKEN).waits();
 
     assertThat(waits.await(Owner.MACHINE, caller("a")).toCompletionStage())
-        .succeedsWithin(Duration.ofSeconds(30));
+        .succeedsWithin(Patience.limit(Duration.ofSeconds(30)));
   }
 
   @Test
@@ -141,6 +143,10 @@ class OwnerWaitsTest {
   }
 
   private static <T> T finish(Future<T> future) {
-    return future.toCompletionStage().toCompletableFuture().orTimeout(30, TimeUnit.SECONDS).join();
+    return future
+        .toCompletionStage()
+        .toCompletableFuture()
+        .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
+        .join();
   }
 }

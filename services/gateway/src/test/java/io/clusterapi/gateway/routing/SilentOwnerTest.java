@@ -1,5 +1,6 @@
 package io.clusterapi.gateway.routing;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -27,7 +28,6 @@ import org.junit.jupiter.api.Test;
 /** A replica that is cut off keeps its connections open, and sends nothing more. */
 class SilentOwnerTest {
   private static final Duration OWNER_TIMEOUT = Duration.ofMillis(300);
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private final Vertx vertx = Vertx.vertx();
 

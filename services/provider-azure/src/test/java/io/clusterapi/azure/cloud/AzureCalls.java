@@ -1,15 +1,15 @@
 package io.clusterapi.azure.cloud;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.azure.planning.ArmType;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.provider.part.Account;
-import java.time.Duration;
 
 /** Calls of another client, for tests outside this package. */
 public final class AzureCalls {
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
 
   private AzureCalls() {}
 

@@ -1,11 +1,12 @@
 package io.clusterapi.azure.cloud;
 
+import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.provider.proxy.ProxyEnvironment;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
-import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -16,8 +17,7 @@ class AzureHttpTest {
       "https://management.azure.com/operations/1?c=" + "M".repeat(6 * 1024);
 
   private final Vertx vertx = Vertx.vertx();
-  private final AzureHttp http =
-      new AzureHttp(vertx, Duration.ofSeconds(10), ProxyEnvironment.NONE);
+  private final AzureHttp http = new AzureHttp(vertx, CALL_TIMEOUT, ProxyEnvironment.NONE);
   private final HttpServer server =
       vertx
           .createHttpServer()
@@ -45,7 +45,7 @@ class AzureHttpTest {
     ArmAnswer answer =
         http.send("DELETE", "http://127.0.0.1:" + server.actualPort() + "/x", Map.of(), null)
             .await()
-            .atMost(Duration.ofSeconds(20));
+            .atMost(PATIENCE);
 
     assertThat(answer.status()).isEqualTo(202);
     assertThat(answer.operation()).isEqualTo(ADDRESS);

@@ -1,5 +1,7 @@
 package io.clusterapi.azure.cloud;
 
+import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.provider.contract.LoopbackProxy;
@@ -11,7 +13,6 @@ import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.PemKeyCertOptions;
-import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -19,7 +20,6 @@ import org.junit.jupiter.api.Test;
 
 /** Calls through the environment's proxy. */
 class AzureProxyTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   private final Vertx vertx = vertxWithNames();
 
@@ -67,7 +67,7 @@ class AzureProxyTest {
   private AzureHttp client(LoopbackProxy proxy) {
     return new AzureHttp(
         vertx,
-        Duration.ofSeconds(10),
+        CALL_TIMEOUT,
         proxy.environment(),
         new HttpClientOptions().setTrustAll(true).setVerifyHost(false));
   }

@@ -1,5 +1,7 @@
 package io.clusterapi.azure.cloud;
 
+import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -37,12 +39,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Identities of type ServicePrincipalCertificate at the simulated token endpoint. */
 class CertificateLoginTest {
   private static final Account ACCOUNT = new Account("AzurePublicCloud/s", "default/id");
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   @TempDir Path folder;
   private final Vertx vertx = Vertx.vertx();
-  private final AzureHttp http =
-      new AzureHttp(vertx, Duration.ofSeconds(10), ProxyEnvironment.NONE);
+  private final AzureHttp http = new AzureHttp(vertx, CALL_TIMEOUT, ProxyEnvironment.NONE);
   private final AzureClusterIdentity identity = new AzureClusterIdentity();
   private Simulator simulator;
 
@@ -106,7 +106,7 @@ class CertificateLoginTest {
             Optional.of(simulator.uri()),
             URI.create("http://127.0.0.1:1"),
             Optional.empty(),
-            Duration.ofSeconds(10));
+            CALL_TIMEOUT);
     CredentialChanges changes = new CredentialChanges();
     kept = new KeptCredentials(new Logins(new LoginsInMemory(), changes, clock), changes, steady);
     return new Tokens(http, settings, credentials, kept, clock, steady);

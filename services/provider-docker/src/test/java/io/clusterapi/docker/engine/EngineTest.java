@@ -1,5 +1,6 @@
 package io.clusterapi.docker.engine;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,7 +17,6 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The client on a socket file, where the simulator does not listen. */
 class EngineTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   @TempDir Path folder;
   private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(2);

@@ -1,5 +1,7 @@
 package io.clusterapi.maas.cloud;
 
+import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.provider.contract.LoopbackProxy;
@@ -10,7 +12,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import java.net.URI;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -42,7 +43,7 @@ class MaasProxyTest {
         new MaasSettings(
             Optional.of(URI.create("http://maas.example:5240/MAAS")),
             () -> Optional.of("consumer:token:secret"),
-            Duration.ofSeconds(20),
+            CALL_TIMEOUT,
             true);
     try (LoopbackProxy proxy = new LoopbackProxy(vertx, maas.actualPort());
         MaasClient client =
@@ -57,7 +58,7 @@ class MaasProxyTest {
               client
                   .get(new Account("maas", "maas"), "Reading", "version/", Form.NONE)
                   .await()
-                  .atMost(Duration.ofSeconds(30))
+                  .atMost(PATIENCE)
                   .path("version")
                   .asText())
           .isEqualTo("3.5.0");

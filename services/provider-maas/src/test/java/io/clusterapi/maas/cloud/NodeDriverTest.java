@@ -1,5 +1,6 @@
 package io.clusterapi.maas.cloud;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.loop.plan.ClusterKey;
@@ -11,7 +12,6 @@ import io.clusterapi.provider.part.PartRequest;
 import io.clusterapi.provider.part.PartRequest.Input;
 import io.clusterapi.provider.part.PartRequest.Verb;
 import io.smallrye.mutiny.Uni;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +49,7 @@ class NodeDriverTest {
     driver
         .configure(new PartTry(new ClusterKey("default", "demo"), request, "token", 1), "Rack-7")
         .await()
-        .atMost(Duration.ofSeconds(5));
+        .atMost(PATIENCE);
 
     assertThat(looked).containsExactly("rack-7", "rack-7.maas.example.org", "maas:///az1/abc123");
   }

@@ -1,13 +1,13 @@
 package io.clusterapi.simulator.workload.kubelet;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -49,7 +49,7 @@ class ContainerProcessTest {
   void variablesThatAShellCannotNameArrive() throws Exception {
     start(Map.of("PATH", "/usr/bin:/bin", "capi.http.host", "a b"), "env")
         .onExit()
-        .get(20, TimeUnit.SECONDS);
+        .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
     assertThat(Files.readString(folder.resolve("log"))).contains("capi.http.host=a b\n");
   }
 
@@ -61,12 +61,14 @@ class ContainerProcessTest {
             PATH, "/bin/sh", "-c", "trap 'exit 7' USR1; echo ready; while :; do sleep 0.05; done");
     await().until(() -> Files.readString(folder.resolve("log")).contains("ready"));
     container.signal("USR1");
-    assertThat(container.onExit().get(20, TimeUnit.SECONDS)).isEqualTo(7);
+    assertThat(container.onExit().get(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isEqualTo(7);
   }
 
   @Test
   void whatAProgramLeavesBehindEndsWithIt() throws Exception {
-    start(PATH, "/bin/sh", "-c", "sleep 1000 & echo $!").onExit().get(20, TimeUnit.SECONDS);
+    start(PATH, "/bin/sh", "-c", "sleep 1000 & echo $!")
+        .onExit()
+        .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
     long left = Long.parseLong(Files.readString(folder.resolve("log")).strip());
     await().until(() -> !runs(left));
   }
@@ -89,7 +91,7 @@ class ContainerProcessTest {
       long child = Long.parseLong(Files.readString(log).strip());
       assertThat(runs(program) && runs(child)).isTrue();
       simulator.destroyForcibly().waitFor();
-      await().atMost(Duration.ofSeconds(20)).until(() -> !runs(program) && !runs(child));
+      await().until(() -> !runs(program) && !runs(child));
     } finally {
       simulator.destroyForcibly();
     }

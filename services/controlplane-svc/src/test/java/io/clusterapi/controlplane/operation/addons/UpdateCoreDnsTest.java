@@ -1,5 +1,7 @@
 package io.clusterapi.controlplane.operation.addons;
 
+import static io.clusterapi.controlplane.operation.PatientSettings.PATIENT;
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,7 +13,6 @@ import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.workload.WorkloadClients;
 import io.clusterapi.workload.WorkloadConnection;
-import io.clusterapi.workload.api.WorkloadSettings;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
@@ -33,7 +34,11 @@ class UpdateCoreDnsTest {
 
   @AfterEach
   void stop() throws Exception {
-    vertx.close().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+    vertx
+        .close()
+        .toCompletionStage()
+        .toCompletableFuture()
+        .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }
 
   @Test
@@ -102,11 +107,11 @@ class UpdateCoreDnsTest {
             .listen(0, "127.0.0.1")
             .toCompletionStage()
             .toCompletableFuture()
-            .get(10, TimeUnit.SECONDS);
+            .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
     ObjectNode request = Mapper.json().createObjectNode();
     request.put("namespace", "default").put("cluster", "c1");
     request.put("version", "v1.34.0").put("dnsImageTag", tag);
-    try (WorkloadClients clients = WorkloadClients.create(WorkloadSettings.defaults());
+    try (WorkloadClients clients = WorkloadClients.create(PATIENT);
         WorkloadConnection connection =
             clients.connect("default/c1", kubeconfig(server.actualPort()))) {
       UpdateCoreDns.update(new Visit(new Request(request), connection, ClusterCertificates.none()));

@@ -1,5 +1,7 @@
 package io.clusterapi.controlplane.operation.addons;
 
+import static io.clusterapi.controlplane.operation.PatientSettings.PATIENT;
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -9,7 +11,6 @@ import io.clusterapi.controlplane.pki.ClusterCertificates;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.workload.WorkloadClients;
 import io.clusterapi.workload.WorkloadConnection;
-import io.clusterapi.workload.api.WorkloadSettings;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
@@ -37,7 +38,11 @@ public class UpdateKubeProxyTest {
 
   @AfterEach
   void stop() throws Exception {
-    vertx.close().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+    vertx
+        .close()
+        .toCompletionStage()
+        .toCompletableFuture()
+        .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }
 
   @Test
@@ -71,11 +76,11 @@ public class UpdateKubeProxyTest {
             .listen(0, "127.0.0.1")
             .toCompletionStage()
             .toCompletableFuture()
-            .get(10, TimeUnit.SECONDS);
+            .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
     ObjectNode request = Mapper.json().createObjectNode();
     request.put("namespace", "default").put("cluster", "c1");
     request.put("version", version).put("imageRepository", imageRepository);
-    try (WorkloadClients clients = WorkloadClients.create(WorkloadSettings.defaults());
+    try (WorkloadClients clients = WorkloadClients.create(PATIENT);
         WorkloadConnection connection =
             clients.connect("default/c1", kubeconfig(server.actualPort()))) {
       UpdateKubeProxy.update(

@@ -1,5 +1,7 @@
 package io.clusterapi.controlplane.operation.addons;
 
+import static io.clusterapi.controlplane.operation.PatientSettings.PATIENT;
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -9,7 +11,6 @@ import io.clusterapi.controlplane.pki.ClusterCertificates;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.workload.WorkloadClients;
 import io.clusterapi.workload.WorkloadConnection;
-import io.clusterapi.workload.api.WorkloadSettings;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
@@ -34,7 +35,11 @@ class UpdateKubeadmConfigTest {
 
   @AfterEach
   void stop() throws Exception {
-    vertx.close().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+    vertx
+        .close()
+        .toCompletionStage()
+        .toCompletableFuture()
+        .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }
 
   /**
@@ -50,11 +55,11 @@ class UpdateKubeadmConfigTest {
             .listen(0, "127.0.0.1")
             .toCompletionStage()
             .toCompletableFuture()
-            .get(10, TimeUnit.SECONDS);
+            .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
     ObjectNode request = Mapper.json().createObjectNode();
     request.put("namespace", "default").put("cluster", "c1").put("version", "v1.35.5");
     request.put("endpoint", "api.example.com:6443").putObject("clusterConfiguration");
-    try (WorkloadClients clients = WorkloadClients.create(WorkloadSettings.defaults());
+    try (WorkloadClients clients = WorkloadClients.create(PATIENT);
         WorkloadConnection connection =
             clients.connect("default/c1", kubeconfig(server.actualPort()))) {
       UpdateKubeadmConfig.update(

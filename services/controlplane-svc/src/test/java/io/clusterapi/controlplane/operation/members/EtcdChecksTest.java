@@ -1,7 +1,7 @@
 package io.clusterapi.controlplane.operation.members;
 
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.controlplane.planning.machines.EtcdMembers;
 import io.clusterapi.controlplane.planning.members.EtcdCheck;

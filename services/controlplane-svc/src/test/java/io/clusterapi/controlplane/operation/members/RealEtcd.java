@@ -1,6 +1,6 @@
 package io.clusterapi.controlplane.operation.members;
 
-import static org.awaitility.Awaitility.await;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.clusterapi.certificates.CertificateAuthority;
@@ -89,7 +89,7 @@ final class RealEtcd implements AutoCloseable {
             identity,
             executor,
             WorkloadSettings.defaults());
-    await().atMost(Duration.ofMinutes(1)).until(() -> etcd.answering(NODES).containsAll(NODES));
+    await().until(() -> etcd.answering(NODES).containsAll(NODES));
     return etcd;
   }
 

@@ -1,9 +1,9 @@
 package io.clusterapi.controlplane.operation.members;
 
 import static io.clusterapi.controlplane.operation.members.RealEtcd.NODES;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.controlplane.operation.cluster.Request;
@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Snapshots, defragmentation and alarms against etcd itself. */
 @Tag("ci")
 class RealEtcdTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   @TempDir Path folder;
   private RealEtcd real;
@@ -86,11 +84,10 @@ class RealEtcdTest {
 
   private void fill(Supplier<String> key) {
     await()
-        .atMost(PATIENCE)
         .until(
             () -> real.etcdctl("put", key.get()),
             answer -> answer.contains("database space exceeded"));
-    await().atMost(PATIENCE).until(() -> !etcd.view(NODES).alarms().isEmpty());
+    await().until(() -> !etcd.view(NODES).alarms().isEmpty());
   }
 
   private void cure(long quota) {

@@ -1,5 +1,6 @@
 package io.clusterapi.controlplane.operation.restore;
 
+import static io.clusterapi.controlplane.operation.PatientSettings.PATIENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,7 +13,6 @@ import io.clusterapi.loop.operation.OperationResult;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.workload.WorkloadClients;
 import io.clusterapi.workload.WorkloadConnection;
-import io.clusterapi.workload.api.WorkloadSettings;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
@@ -112,7 +112,7 @@ class RestoreVisitsTest {
   }
 
   private OperationResult visit(Function<Visit, OperationResult> action) {
-    try (WorkloadClients clients = WorkloadClients.create(WorkloadSettings.defaults());
+    try (WorkloadClients clients = WorkloadClients.create(PATIENT);
         WorkloadConnection connection =
             clients.connect("default/c1", UpdateKubeProxyTest.kubeconfig(server.actualPort()))) {
       return action.apply(new Visit(new Request(request), connection, ClusterCertificates.none()));

@@ -1,5 +1,7 @@
 package io.clusterapi.controlplane.operation.snapshot;
 
+import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -47,7 +49,7 @@ class RefusedKeyTest {
     Logins logins = new Logins(new LoginsInMemory(), new CredentialChanges(), clock);
     stores =
         new SnapshotStores(
-            resources(), vertx, logins, Optional.empty(), List.of("*"), Duration.ofSeconds(30));
+            resources(), vertx, logins, Optional.empty(), List.of("*"), CALL_TIMEOUT);
   }
 
   @AfterEach
@@ -84,10 +86,7 @@ class RefusedKeyTest {
 
   private Optional<OperationFailure> reach(String store) {
     try {
-      stores
-          .with("team", store, archive -> archive.ids("web"))
-          .await()
-          .atMost(Duration.ofSeconds(60));
+      stores.with("team", store, archive -> archive.ids("web")).await().atMost(PATIENCE);
       return Optional.empty();
     } catch (OperationFailure failure) {
       return Optional.of(failure);

@@ -1,5 +1,7 @@
 package io.clusterapi.aws.cloud.client;
 
+import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -17,7 +19,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -59,7 +60,7 @@ class AwsPagesTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                Duration.ofSeconds(30)),
+                CALL_TIMEOUT),
             () -> AwsBasicCredentials.create("AKIATEST", "secret"),
             null,
             new PretendCredentials().kept(),
@@ -86,7 +87,7 @@ class AwsPagesTest {
   }
 
   private static <R> R await(Uni<R> call) {
-    return call.await().atMost(Duration.ofMinutes(1));
+    return call.await().atMost(PATIENCE);
   }
 
   private static String vpcs(String id, String token) {

@@ -1,5 +1,6 @@
 package io.clusterapi.aws.cloud.driver;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.aws.cloud.client.AwsCalls;
@@ -12,7 +13,6 @@ import io.clusterapi.provider.part.PartRequest;
 import io.clusterapi.provider.part.PartRequest.Verb;
 import io.smallrye.mutiny.Uni;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,11 +47,11 @@ class SharedLookTest {
             () ->
                 List.of("b", "a", "none")
                     .forEach(key -> found.add(find("owner", key).subscribeAsCompletionStage())))
-        .get(5, TimeUnit.SECONDS);
+        .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
 
-    assertThat(found.get(0).get(5, TimeUnit.SECONDS)).contains("id-of-b");
-    assertThat(found.get(1).get(5, TimeUnit.SECONDS)).contains("id-of-a");
-    assertThat(found.get(2).get(5, TimeUnit.SECONDS)).isEmpty();
+    assertThat(found.get(0).get(PATIENCE.toSeconds(), TimeUnit.SECONDS)).contains("id-of-b");
+    assertThat(found.get(1).get(PATIENCE.toSeconds(), TimeUnit.SECONDS)).contains("id-of-a");
+    assertThat(found.get(2).get(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isEmpty();
     assertThat(asked).containsExactly(List.of("owner", "a", "b", "none"));
   }
 
@@ -65,7 +65,7 @@ class SharedLookTest {
   }
 
   private Optional<String> ask(String owner, String key) {
-    return find(owner, key).await().atMost(Duration.ofSeconds(5));
+    return find(owner, key).await().atMost(PATIENCE);
   }
 
   private Uni<Optional<String>> find(String owner, String key) {

@@ -1,5 +1,6 @@
 package io.clusterapi.aws.cloud.userdata;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.aws.planning.SecretBackend;
@@ -85,7 +86,7 @@ class UserDataTest {
     Process check =
         new ProcessBuilder("/bin/bash", "-n", file.toString()).redirectErrorStream(true).start();
     String said = new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(check.waitFor(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(check.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
     assertThat(check.exitValue()).as(said).isZero();
   }
 }

@@ -1,5 +1,7 @@
 package io.clusterapi.vsphere.cloud.client;
 
+import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -14,7 +16,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -27,7 +28,6 @@ import org.junit.jupiter.api.Test;
 
 /** The tasks of a vCenter that refuses any question containing an unknown task. */
 class TaskWatchTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
 
   /** The pauses are long, so single questions are answered before the next common one. */
   private final Vertx vertx = Vertx.vertx();
@@ -58,7 +58,7 @@ class TaskWatchTest {
             Optional.empty(),
             "*",
             true,
-            Duration.ofSeconds(5));
+            CALL_TIMEOUT);
     VCenter vcenter =
         new VCenter(
             vertx,

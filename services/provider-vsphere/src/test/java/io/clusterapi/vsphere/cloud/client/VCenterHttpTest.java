@@ -1,5 +1,7 @@
 package io.clusterapi.vsphere.cloud.client;
 
+import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.MessageDigest;
-import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
@@ -102,11 +103,11 @@ class VCenterHttpTest {
             Optional.empty(),
             "*",
             verify,
-            Duration.ofSeconds(20));
+            CALL_TIMEOUT);
     try (VCenterHttp http = new VCenterHttp(vertx, proxies, address, trusted, settings)) {
       return http.send(HttpMethod.POST, "/sdk", Map.of(), "question")
           .await()
-          .atMost(Duration.ofSeconds(30))
+          .atMost(PATIENCE)
           .body()
           .toString();
     }

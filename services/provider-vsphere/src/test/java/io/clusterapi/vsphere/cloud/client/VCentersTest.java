@@ -79,7 +79,7 @@ class VCentersTest {
   @Test
   void aClientWithAnOpenTaskStaysOpen() {
     // Blocks the only thread that would observe the task, so it does not end.
-    scheduler.submit(() -> new CountDownLatch(1).await(1, TimeUnit.MINUTES));
+    scheduler.submit(() -> new CountDownLatch(1).await(1, TimeUnit.DAYS));
     vcenters
         .tasks(ONE)
         .ended(new ManagedObject("Task", "task-1"))
