@@ -166,6 +166,15 @@ public final class Stack implements AutoCloseable {
     return "127.0.0.1:" + local.port(Component.KAFKA);
   }
 
+  /** Starts the processes that a failed test has left dead, so that the next test has them. */
+  void restartWhatEnded() {
+    for (Component component : Component.values()) {
+      if (local.options().components().contains(component) && !local.isAlive(component)) {
+        local.startService(component);
+      }
+    }
+  }
+
   /** The last lines of every component's log, without the frames of stack traces. */
   void printLogs(PrintStream out) {
     for (Component component : local.options().components()) {

@@ -48,6 +48,7 @@ final class StackExtension implements ParameterResolver, AfterTestExecutionCallb
           context.getExecutionException().get().getMessage(),
           Settings.seed());
       stack.printLogs(System.out);
+      stack.restartWhatEnded();
     }
   }
 }

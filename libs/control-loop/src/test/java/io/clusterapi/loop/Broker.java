@@ -60,8 +60,8 @@ public final class Broker implements QuarkusTestResourceLifecycleManager {
 
     /** Refuses a topic's records as too old. Like a missing right, that fails a send at once. */
     public void refuseRecords(String topic, Runnable meanwhile) throws Exception {
-      limitAge(topic, 0);
       try {
+        limitAge(topic, 0);
         meanwhile.run();
       } finally {
         limitAge(topic, Long.MAX_VALUE);

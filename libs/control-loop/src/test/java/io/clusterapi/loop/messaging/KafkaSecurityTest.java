@@ -96,12 +96,15 @@ class KafkaSecurityTest {
       // As a client's first record makes it.
       admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1))).all().get();
 
-      assertThatThrownBy(() -> setUp(Map.of(), -1))
-          .isInstanceOf(WrongSetting.class)
-          .hasMessageContaining("Topic " + topic + " has cleanup.policy=delete")
-          .hasMessageContaining("--add-config cleanup.policy=compact");
+      try {
+        assertThatThrownBy(() -> setUp(Map.of(), -1))
+            .isInstanceOf(WrongSetting.class)
+            .hasMessageContaining("Topic " + topic + " has cleanup.policy=delete")
+            .hasMessageContaining("--add-config cleanup.policy=compact");
 
-      admin.deleteTopics(List.of(topic)).all().get();
+      } finally {
+        admin.deleteTopics(List.of(topic)).all().get();
+      }
     }
     setUp(Map.of(), 1);
     assertThatThrownBy(() -> setUp(Map.of(), 3))

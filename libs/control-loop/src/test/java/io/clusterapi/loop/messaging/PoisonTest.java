@@ -198,21 +198,24 @@ class PoisonTest {
                 + " '[{\"reason\": \"Created\", \"message\": \"\"}]')")
         .executeAndAwait();
 
-    ClusterRows.Rows read =
-        rows.read(new ClusterKey("default", cluster), Set.of()).await().atMost(PATIENCE);
+    try {
+      ClusterRows.Rows read =
+          rows.read(new ClusterKey("default", cluster), Set.of()).await().atMost(PATIENCE);
 
-    assertThat(read.objects()).isEmpty();
-    assertThat(read.views())
-        .extracting(ClusterRows.ViewRow::state)
-        .containsExactly(changed("stored"));
-    assertThat(journal.after(-2, 1).await().atMost(PATIENCE))
-        .singleElement()
-        .matches(entry -> entry.revision() == -1 && !entry.isResource());
-    assertThat(events.events(Set.of()).await().atMost(PATIENCE))
-        .noneMatch(event -> event.name().equals("n"));
-    pool.query(
-            "delete from journal where revision < 0; delete from resource where kind like 'Note.%'")
-        .executeAndAwait();
+      assertThat(read.objects()).isEmpty();
+      assertThat(read.views())
+          .extracting(ClusterRows.ViewRow::state)
+          .containsExactly(changed("stored"));
+      assertThat(journal.after(-2, 1).await().atMost(PATIENCE))
+          .singleElement()
+          .matches(entry -> entry.revision() == -1 && !entry.isResource());
+      assertThat(events.events(Set.of()).await().atMost(PATIENCE))
+          .noneMatch(event -> event.name().equals("n"));
+    } finally {
+      pool.query(
+              "delete from journal where revision < 0; delete from resource where kind like 'Note.%'")
+          .executeAndAwait();
+    }
   }
 
   /** The record as a build would write it whose schema has one more field. */
@@ -241,8 +244,11 @@ class PoisonTest {
             .create(Kinds.of(ConfigMap.class), Mapper.toTree(map), List.of())
             .await()
             .atMost(PATIENCE);
-    await().until(() -> faults() > before);
-    store.delete(stored, List.of()).await().atMost(PATIENCE);
+    try {
+      await().until(() -> faults() > before);
+    } finally {
+      store.delete(stored, List.of()).await().atMost(PATIENCE);
+    }
   }
 
   private double faults() {

@@ -351,14 +351,17 @@ class StoreTest extends StoreFixture {
               }
             });
     reader.start();
-    for (int i = 0; i < 100; i++) {
-      StoredResource made = create("exact-" + i, Map.of());
-      StoredResource changed = replace(made, Map.of("n", "1"));
-      if (i % 2 == 0) {
-        await(store.delete(changed, List.of()));
+    try {
+      for (int i = 0; i < 100; i++) {
+        StoredResource made = create("exact-" + i, Map.of());
+        StoredResource changed = replace(made, Map.of("n", "1"));
+        if (i % 2 == 0) {
+          await(store.delete(changed, List.of()));
+        }
       }
+    } finally {
+      writing.set(false);
     }
-    writing.set(false);
     reader.join(PATIENCE.toMillis());
 
     List<JournalEntry> story = journal.inMemoryAfter(before, 10_000).orElseThrow();

@@ -110,15 +110,18 @@ class WatchTest {
     long newest = journal.newest();
     // As if a crash had lost the position of the last three.
     get(pool.query("update relay set history = " + newest).execute());
-    get(pool.query("update relay set position = " + (newest - 3)).execute());
-    get(pool.query("update journal set committed_at = now() - interval '1 hour'").execute());
-    get(journal.prune(Duration.ofMinutes(1)));
-    List<Long> left = new ArrayList<>();
-    get(pool.query("select revision from journal order by 1").execute())
-        .forEach(row -> left.add(row.getLong(0)));
-    assertThat(left).containsExactly(newest - 2, newest - 1, newest);
-    assertThat(get(journal.oldest())).isEqualTo(newest - 3);
-    get(journal.relayed(newest));
+    try {
+      get(pool.query("update relay set position = " + (newest - 3)).execute());
+      get(pool.query("update journal set committed_at = now() - interval '1 hour'").execute());
+      get(journal.prune(Duration.ofMinutes(1)));
+      List<Long> left = new ArrayList<>();
+      get(pool.query("select revision from journal order by 1").execute())
+          .forEach(row -> left.add(row.getLong(0)));
+      assertThat(left).containsExactly(newest - 2, newest - 1, newest);
+      assertThat(get(journal.oldest())).isEqualTo(newest - 3);
+    } finally {
+      get(journal.relayed(newest));
+    }
   }
 
   @Test

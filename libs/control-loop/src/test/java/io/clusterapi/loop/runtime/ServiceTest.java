@@ -51,6 +51,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -176,16 +177,27 @@ class ServiceTest {
 
   @Test
   void aTurnWaitsForADatabaseThatRefusesAndThenGoesOn() {
+    AtomicInteger tries = new AtomicInteger();
+    CompletableFuture<Void> taken;
     get(pool.query("alter function commit_transition rename to commit_transition_away").execute());
-    Uni<Void> command =
-        command(
-            new ClusterKey("default", cluster),
-            snapshot ->
-                List.of(new Effect.Create(map(cluster, "patient." + cluster, Map.of()), BECAUSE)));
-    var taken = command.subscribeAsCompletionStage();
-    await().during(Duration.ofSeconds(1)).until(() -> !taken.isDone());
-    get(pool.query("alter function commit_transition_away rename to commit_transition").execute());
-    await().until(taken::isDone);
+    try {
+      taken =
+          command(
+                  new ClusterKey("default", cluster),
+                  snapshot -> {
+                    tries.incrementAndGet();
+                    return List.of(
+                        new Effect.Create(map(cluster, "patient." + cluster, Map.of()), BECAUSE));
+                  })
+              .subscribeAsCompletionStage();
+      await().until(() -> tries.get() >= 3 || taken.isDone());
+      assertThat(taken).isNotDone();
+    } finally {
+      get(
+          pool.query("alter function commit_transition_away rename to commit_transition")
+              .execute());
+    }
+    assertThat(taken).succeedsWithin(PATIENCE);
     assertThat(find("patient")).isPresent();
   }
 
