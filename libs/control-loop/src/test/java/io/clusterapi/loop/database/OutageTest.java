@@ -1,5 +1,6 @@
 package io.clusterapi.loop.database;
 
+import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
 import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -30,11 +31,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** A real database that is not there yet, falls silent, or takes no writes. */
 @ExtendWith(EmbeddedServers.class)
 class OutageTest {
-  private static final String CALL_TIMEOUT = "2S";
+  private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(2);
 
   private final Vertx vertx = Vertx.vertx();
   private EmbeddedServers.Addresses server;
   private Wire wire;
+  private Duration callTimeout = CALL_TIMEOUT;
 
   private record Input(
       Vertx vertx, PoolOptions poolOptions, List<PgConnectOptions> pgConnectOptionsList)
@@ -79,6 +81,7 @@ class OutageTest {
 
   @Test
   void aCallToASilentServerFailsAndTheNextOneGetsANewConnection() throws Exception {
+    callTimeout = SHORT_TIMEOUT;
     Pool pool = pool("");
     String slow = "select pg_sleep(0.2)";
     await()
@@ -100,6 +103,7 @@ class OutageTest {
 
   @Test
   void aLoginAtASilentServerFails() {
+    callTimeout = SHORT_TIMEOUT;
     wire.fallSilent();
 
     List<Future<?>> calls =
@@ -112,6 +116,7 @@ class OutageTest {
 
   @Test
   void aConnectionAtRestOutlivesTheDeadline() throws Exception {
+    callTimeout = SHORT_TIMEOUT;
     Pool pool = pool("");
     await().pollInSameThread().ignoreExceptions().until(() -> get(call(pool, "select 1")) != null);
     assertThatThrownBy(() -> get(call(pool, "select wrong"))).hasMessageContaining("42703");
@@ -177,7 +182,7 @@ class OutageTest {
             "capi.postgres.password",
             server.password(),
             "capi.postgres.call-timeout",
-            CALL_TIMEOUT);
+            callTimeout.toSeconds() + "S");
     return new Database(key -> Optional.ofNullable(settings.get(key)));
   }
 }

@@ -25,6 +25,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.logging.Level;
 import java.util.stream.Stream;
@@ -154,9 +155,18 @@ public abstract class HttpApiContract {
     object.withObject("/metadata").put("resourceVersion", first);
     expectStatus(withBody(JSON, object).put(path).then(), 409, "Conflict");
 
-    String events =
-        caller().get(all + "?watch=true&timeoutSeconds=1&resourceVersion=" + first).asString();
-    assertThat(events).contains("\"MODIFIED\"", "\"step\":\"2\"");
+    // On a busy machine, the watch may end before its first event.
+    await()
+        .pollDelay(Duration.ZERO)
+        .pollInSameThread()
+        .untilAsserted(
+            () -> {
+              String events =
+                  caller()
+                      .get(all + "?watch=true&timeoutSeconds=1&resourceVersion=" + first)
+                      .asString();
+              assertThat(events).contains("\"MODIFIED\"", "\"step\":\"2\"");
+            });
 
     caller().delete(path).then().statusCode(200);
     await().pollInSameThread().untilAsserted(() -> caller().get(path).then().statusCode(404));

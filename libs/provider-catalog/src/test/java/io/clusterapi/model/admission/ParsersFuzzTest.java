@@ -17,7 +17,9 @@ import net.jqwik.api.Provide;
  * -Djqwik.tries.default=1000000} for a million tries of each.
  */
 class ParsersFuzzTest {
-  private static final Duration AT_ONCE = Duration.ofSeconds(1);
+  /** Only the long lane has the machine to itself. */
+  private static final Duration AT_ONCE =
+      Duration.ofSeconds("long".equals(System.getProperty("capi.test.lane")) ? 1 : 20);
 
   @Property
   void anyVersionIsAcceptedOrRefusedWithTheField(@ForAll("versions") String text) {

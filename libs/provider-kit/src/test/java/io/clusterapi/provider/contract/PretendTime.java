@@ -82,6 +82,16 @@ public final class PretendTime extends ScheduledThreadPoolExecutor {
     return !due.isEmpty();
   }
 
+  /** Advances by this length, and runs each task at its time. */
+  public void runFor(Duration length) {
+    Instant end = instant().plus(length);
+    while (next().filter(at -> !at.isAfter(end)).isPresent()) {
+      advanceTo(next().orElseThrow());
+      runDue();
+    }
+    advanceTo(end);
+  }
+
   /** Drops all tasks, as the end of a process does. */
   public synchronized void forget() {
     tasks.clear();

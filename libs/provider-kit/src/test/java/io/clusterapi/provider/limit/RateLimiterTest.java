@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.loop.fairness.Rank;
 import io.clusterapi.loop.plan.ClusterKey;
+import io.clusterapi.provider.contract.PretendTime;
 import io.clusterapi.provider.part.Account;
 import io.smallrye.mutiny.Context;
 import java.time.Clock;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 class RateLimiterTest {
   private static final CallClass ONE_A_SECOND = new CallClass("one", 1, 1);
 
+  private final PretendTime time = new PretendTime();
   private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
 
   @AfterEach
@@ -30,7 +32,7 @@ class RateLimiterTest {
 
   @Test
   void atOneCallPerSecondTheSecondCallWaits() {
-    RateLimiter limiter = new RateLimiter(scheduler, Clock.systemUTC());
+    RateLimiter limiter = new RateLimiter(time, time.clock());
 
     assertThat(permitted(limiter)).isTrue();
     assertThat(permitted(limiter)).isFalse();
@@ -38,7 +40,7 @@ class RateLimiterTest {
 
   @Test
   void aReplicaWithAQuarterOfThePartitionsGetsAQuarterOfTheCalls() {
-    RateLimiter limiter = new RateLimiter(scheduler, Clock.systemUTC()).withShare(() -> 0.25);
+    RateLimiter limiter = new RateLimiter(time, time.clock()).withShare(() -> 0.25);
     CallClass eight = new CallClass("eight", 1, 8);
 
     assertThat(limiter.acquire(account(), eight).subscribeAsCompletionStage()).isDone();
@@ -48,7 +50,7 @@ class RateLimiterTest {
 
   @Test
   void aLiftedLimiterAdmitsEveryCall() {
-    RateLimiter limiter = RateLimiter.lifted(scheduler, Clock.systemUTC());
+    RateLimiter limiter = RateLimiter.lifted(time, time.clock());
 
     for (int call = 0; call < 100; call++) {
       assertThat(permitted(limiter)).isTrue();

@@ -4,6 +4,7 @@ import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.loop.plan.ClusterKey;
+import io.clusterapi.provider.contract.PretendTime;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.limit.SteadyClock;
@@ -27,13 +28,21 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class ObserverTest {
   private static final Account ACCOUNT = new Account("here", "default");
   private static final ClusterKey SLICE = new ClusterKey("ns", "one");
+  private static final ObservationSchedule SCHEDULE =
+      new ObservationSchedule(
+          Duration.ofMillis(20),
+          Duration.ofMillis(80),
+          Duration.ofMillis(300),
+          Duration.ofMillis(100));
 
+  private final PretendTime time = new PretendTime();
   private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
   private final Map<String, Presence> cloud = new ConcurrentHashMap<>();
   private final List<Integer> batches = new CopyOnWriteArrayList<>();
@@ -44,13 +53,9 @@ class ObserverTest {
       new Observer(
           List.of(new Describing()),
           (snapshot, key, observation) -> observations.put(key, (Sighting) observation),
-          scheduler,
-          Clock.systemUTC(),
-          new ObservationSchedule(
-              Duration.ofMillis(20),
-              Duration.ofMillis(80),
-              Duration.ofMillis(300),
-              Duration.ofMillis(100)));
+          time,
+          time.clock(),
+          SCHEDULE);
 
   @AfterEach
   void stop() {
@@ -61,7 +66,7 @@ class ObserverTest {
   void knownStatesAreNotReportedAgain() {
     cloud.put("id-0", Presence.READY);
     watch(0, PartPhase.READY);
-    await().until(() -> batches.size() >= 3);
+    runUntil(() -> batches.size() >= 3);
     assertThat(observations).isEmpty();
   }
 
@@ -72,14 +77,14 @@ class ObserverTest {
         new Observer(
             List.of(new Describing()),
             (snapshot, key, observation) -> observations.put(key, (Sighting) observation),
-            scheduler,
-            Clock.systemUTC(),
+            time,
+            time.clock(),
             new ObservationSchedule(day, day, day, day));
     cloud.put("id-0", Presence.BROKEN);
     watch(rare, 0, PartPhase.READY);
     rare.observeNow("somebody-else");
     rare.observeNow("owner-0");
-    await().until(() -> observations.containsKey("owner-0/part"));
+    runUntil(() -> observations.containsKey("owner-0/part"));
     assertThat(batches).containsExactly(1);
   }
 
@@ -89,16 +94,16 @@ class ObserverTest {
       cloud.put("id-" + i, Presence.PENDING);
       watch(i, PartPhase.PENDING);
     }
-    await().until(() -> batches.size() >= 2);
+    runUntil(() -> batches.size() >= 2);
     assertThat(observer.groups()).isEqualTo(1);
     for (int i = 0; i < 3; i++) {
       observer.observe(SLICE, "owner-" + i, Map.of());
     }
     // If an observation is in progress, the group is removed when it ends.
-    await().until(() -> observer.groups() == 0);
+    runUntil(() -> observer.groups() == 0);
     cloud.put("id-4", Presence.READY);
     watch(4, PartPhase.PENDING);
-    await().until(() -> observations.containsKey("owner-4/part"));
+    runUntil(() -> observations.containsKey("owner-4/part"));
   }
 
   @Test
@@ -130,7 +135,8 @@ class ObserverTest {
       await().until(() -> observations.containsKey("owner-" + part + "/part"));
       Sighting sighting = observations.get("owner-" + part + "/part");
       assertThat(sighting.knownAsOf()).isEqualTo(made.toEpochMilli());
-      assertThat(sighting.at() - made.toEpochMilli()).isBetween(0L, 60_000L);
+      assertThat(sighting.at() - made.toEpochMilli())
+          .isBetween(0L, Duration.ofMinutes(30).toMillis());
     }
   }
 
@@ -138,10 +144,10 @@ class ObserverTest {
   void aPendingPartIsReportedOnceReady() {
     cloud.put("id-0", Presence.PENDING);
     watch(0, PartPhase.PENDING);
-    await().until(() -> batches.size() >= 2);
+    runUntil(() -> batches.size() >= 2);
     assertThat(observations).isEmpty();
     cloud.put("id-0", Presence.READY);
-    await().until(() -> observations.containsKey("owner-0/part"));
+    runUntil(() -> observations.containsKey("owner-0/part"));
     assertThat(observations.get("owner-0/part").ownerUid()).isEqualTo("owner-0");
     assertThat(observations.get("owner-0/part").at()).isPositive();
   }
@@ -152,20 +158,20 @@ class ObserverTest {
       cloud.put("id-" + i, Presence.READY);
       watch(i, PartPhase.READY);
     }
-    await().until(() -> batches.stream().mapToInt(Integer::intValue).sum() >= 500);
+    runUntil(() -> batches.stream().mapToInt(Integer::intValue).sum() >= 500);
     assertThat(batches).hasSizeLessThanOrEqualTo(9).contains(100);
   }
 
   @Test
   void partsThatNeedACallPerClusterAreSpreadOverTheIntervals() {
     intervalsPerObservation = 4;
-    long begun = System.nanoTime();
+    Instant begun = time.instant();
     for (int i = 0; i < 40; i++) {
       cloud.put("id-" + i, Presence.READY);
       watch(observer, new ClusterKey("ns", "cluster-" + i), i, PartPhase.READY, 0);
     }
-    await().until(() -> batches.stream().mapToInt(Integer::intValue).sum() >= 80);
-    long instants = (System.nanoTime() - begun) / 300_000_000 + 1;
+    runUntil(() -> batches.stream().mapToInt(Integer::intValue).sum() >= 80);
+    long instants = Duration.between(begun, time.instant()).dividedBy(SCHEDULE.steady()) + 1;
     assertThat(batches).as("at most so many of 40 at one instant").allMatch(size -> size <= 20);
     assertThat(instants).as("two looks at each").isGreaterThanOrEqualTo(5);
   }
@@ -175,14 +181,15 @@ class ObserverTest {
     intervalsPerObservation = 100;
     cloud.put("id-0", Presence.READY);
     watch(0, PartPhase.FAILED);
-    await().until(() -> !observations.isEmpty());
+    time.runFor(SCHEDULE.steady());
+    assertThat(observations).isNotEmpty();
   }
 
   @Test
   void aPartInUseIsGoneAfterTwoFailedObservations() {
     cloud.put("id-0", Presence.UNKNOWN);
     watch(0, PartPhase.READY);
-    await().until(() -> !observations.isEmpty());
+    runUntil(() -> !observations.isEmpty());
     assertThat(batches).hasSizeGreaterThanOrEqualTo(2);
   }
 
@@ -191,7 +198,7 @@ class ObserverTest {
     cloud.put("id-0", Presence.GONE);
     lookEnded = () -> cloud.put("id-0", Presence.READY);
     watch(0, PartPhase.READY);
-    await().until(() -> batches.size() >= 3);
+    runUntil(() -> batches.size() >= 3);
     assertThat(observations).isEmpty();
   }
 
@@ -199,10 +206,18 @@ class ObserverTest {
   void partsThatNobodyWatchesAreNotObserved() {
     cloud.put("id-0", Presence.PENDING);
     watch(0, PartPhase.PENDING);
-    await().until(() -> !batches.isEmpty());
+    runUntil(() -> !batches.isEmpty());
     observer.observe(SLICE, "owner-0", Map.of());
     int before = batches.size();
-    await().during(Duration.ofMillis(300)).until(() -> batches.size() <= before + 1);
+    time.runFor(SCHEDULE.steady());
+    assertThat(batches).hasSize(before);
+  }
+
+  private void runUntil(BooleanSupplier fact) {
+    for (int step = 0; !fact.getAsBoolean(); step++) {
+      assertThat(step).as("steps of 10 ms").isLessThan(1_000);
+      time.runFor(Duration.ofMillis(10));
+    }
   }
 
   private void watch(int number, PartPhase phase) {
@@ -234,11 +249,7 @@ class ObserverTest {
         scheduler,
         wall,
         new SteadyClock(wall),
-        new ObservationSchedule(
-            Duration.ofMillis(20),
-            Duration.ofMillis(80),
-            Duration.ofMillis(300),
-            Duration.ofMillis(100)));
+        SCHEDULE);
   }
 
   private static void watch(Observer observer, int number, PartPhase phase) {

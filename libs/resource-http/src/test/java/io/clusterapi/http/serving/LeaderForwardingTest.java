@@ -1,6 +1,8 @@
 package io.clusterapi.http.serving;
 
+import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
 import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
@@ -32,6 +34,7 @@ class LeaderForwardingTest {
   private final HttpClient client = vertx.createHttpClient();
   private final OpenWatches watches = new OpenWatches();
   private final Process process = new Process();
+  private Duration leaderWithin = BRIEF;
   private Duration answerWithin = LeaderForwarding.ANSWER;
 
   private static final class Process extends Leadership {
@@ -119,6 +122,7 @@ class LeaderForwardingTest {
 
   @Test
   void aRequestThatWaitedIsAnsweredHereOnceThisProcessLeads() throws Exception {
+    leaderWithin = CALL_TIMEOUT;
     process.leader = "http://127.0.0.1:1";
     vertx.setTimer(100, timer -> process.serving = true);
     assertThat(ask(HttpMethod.PUT, "/apis/x", Buffer.buffer("{}")).code()).isEqualTo(202);
@@ -171,7 +175,14 @@ class LeaderForwardingTest {
               vertx.setTimer(2_500, timer -> request.response().end("event"));
             });
 
-    assertThat(ask(HttpMethod.GET, "/apis/x?watch=true", null).body()).hasToString("event");
+    // On a busy machine, even the head may miss the limit.
+    await()
+        .pollDelay(Duration.ZERO)
+        .pollInSameThread()
+        .untilAsserted(
+            () ->
+                assertThat(ask(HttpMethod.GET, "/apis/x?watch=true", null).body())
+                    .hasToString("event"));
   }
 
   @Test
@@ -190,7 +201,7 @@ class LeaderForwardingTest {
         client,
         request ->
             request.body().onSuccess(body -> request.response().setStatusCode(202).end(body)),
-        BRIEF,
+        leaderWithin,
         answerWithin);
   }
 

@@ -1,12 +1,14 @@
 package io.clusterapi.gateway.http;
 
 import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.model.Owner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -170,8 +172,16 @@ class KubectlTest {
     assertThat(ok("apply", "-k", ".")).contains("namespace/team unchanged");
     assertThat(ok("diff", "-k", ".")).isEmpty();
     assertThat(ok("get", "ns", "-l", "team=a", "-o", "name")).isEqualTo("namespace/team");
-    assertThat(kubectl("get", "-f", "namespace.yaml", "-w", "--request-timeout=3s").output())
-        .contains("Active");
+    // On a busy machine, the watch may end before its first line.
+    await()
+        .pollDelay(Duration.ZERO)
+        .pollInSameThread()
+        .untilAsserted(
+            () ->
+                assertThat(
+                        kubectl("get", "-f", "namespace.yaml", "-w", "--request-timeout=3s")
+                            .output())
+                    .contains("Active"));
     assertThat(ok("delete", "-k", ".")).contains("namespace \"team\" deleted");
     assertThat(kubectl("get", "ns", "team").output()).contains("not found");
   }

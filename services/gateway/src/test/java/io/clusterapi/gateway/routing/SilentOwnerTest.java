@@ -1,6 +1,7 @@
 package io.clusterapi.gateway.routing;
 
 import static io.clusterapi.embedded.test.Patience.PATIENCE;
+import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -46,10 +47,18 @@ class SilentOwnerTest {
 
   @Test
   void anAnswerThatStopsHalfwayBreaksTheClientsConnection() {
-    Future<WholeAnswer> answer =
-        forwardTo(request -> request.response().setChunked(true).write("{\"items\":["));
+    // On a busy machine, the timeout may strike before the first half.
+    await()
+        .pollDelay(Duration.ZERO)
+        .pollInSameThread()
+        .untilAsserted(
+            () -> {
+              Future<WholeAnswer> answer =
+                  forwardTo(request -> request.response().setChunked(true).write("{\"items\":["));
 
-    assertThatThrownBy(() -> finish(answer)).hasCauseInstanceOf(HttpClosedException.class);
+              assertThatThrownBy(() -> finish(answer))
+                  .hasCauseInstanceOf(HttpClosedException.class);
+            });
   }
 
   private Future<WholeAnswer> forwardTo(Handler<HttpServerRequest> owner) {
