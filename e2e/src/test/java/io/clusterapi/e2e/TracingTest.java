@@ -8,6 +8,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
 import com.sun.net.httpserver.HttpServer;
+import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import java.net.InetAddress;
@@ -15,7 +16,6 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -30,9 +30,6 @@ import org.junit.jupiter.api.Test;
 class TracingTest {
 
   private static final String SERVICES = "capi.e2e.services";
-
-  /** A service exports its spans every five seconds. */
-  private static final Duration EXPORT = Duration.ofSeconds(30);
 
   private record Span(ByteString parent, String name, String text) {}
 
@@ -61,7 +58,7 @@ class TracingTest {
       cluster.awaitReady(1, 1);
 
       await()
-          .atMost(EXPORT)
+          .atMost(Settings.patience())
           .untilAsserted(
               () -> assertThat(findPathOfScaling()).as("one of %s", listPaths()).isNotEmpty());
       System.out.printf("%d spans; %s%n", spans.size(), String.join(" > ", findPathOfScaling()));
@@ -72,7 +69,7 @@ class TracingTest {
       // A step follows the newest record of its cluster, which need not be the command.
       String commands = "capi.provisioning.aws.commands.v1";
       await()
-          .atMost(EXPORT)
+          .atMost(Settings.patience())
           .untilAsserted(
               () ->
                   assertThat(listPaths())

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class BrokerFailoverTest {
   /** Kafka itself takes 9 s to give up a broker, and some more if it was the controller. */
-  private static final Duration LIMIT = Duration.ofSeconds(20);
+  private static final Duration LIMIT = Settings.limit(Duration.ofSeconds(20));
 
   private static final String TOPIC = "capi.resource.changed.v1";
   private static final TopicPartition PARTITION = new TopicPartition(TOPIC, 0);

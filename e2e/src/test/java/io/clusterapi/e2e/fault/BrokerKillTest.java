@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.e2e.stack.OnTheStack;
+import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.local.Component;
 import java.time.Duration;
@@ -47,7 +48,7 @@ class BrokerKillTest {
 
       Instant back = Instant.now();
       Awaitility.await("the last of %d writes is told".formatted(written))
-          .atMost(Duration.ofSeconds(120))
+          .atMost(Settings.patience())
           .until(() -> told(run, written));
       run.measure("backlog drained", Duration.ofSeconds(30), Duration.between(back, Instant.now()));
       run.converge(Duration.ofSeconds(60), cluster);

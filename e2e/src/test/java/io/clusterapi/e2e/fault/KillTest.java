@@ -3,6 +3,7 @@ package io.clusterapi.e2e.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.e2e.stack.OnTheStack;
+import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.local.Component;
 import java.time.Duration;
@@ -57,7 +58,7 @@ class KillTest {
         enough.set(kills >= FaultSettings.rounds(3, 300));
       }
       enough.set(true);
-      users.get(1, TimeUnit.MINUTES);
+      users.get(Settings.patience().toSeconds(), TimeUnit.SECONDS);
       System.out.printf(
           "F1: %d kills; a service was ready again after %d ms (p50), %d ms (p99):%s%n",
           kills,

@@ -1,6 +1,7 @@
 package io.clusterapi.e2e.fault;
 
 import io.clusterapi.e2e.stack.OnTheStack;
+import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.local.Component;
 import java.time.Duration;
@@ -49,7 +50,7 @@ class PauseTest {
         } finally {
           nemesis.resume(victim);
         }
-        user.get(2, TimeUnit.MINUTES);
+        user.get(Settings.patience().toSeconds(), TimeUnit.SECONDS);
         run.converge(Duration.ofSeconds(60), cluster);
       }
       run.awaitQuiet();

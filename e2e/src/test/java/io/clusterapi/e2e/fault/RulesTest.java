@@ -78,7 +78,9 @@ class RulesTest {
             .redirectErrorStream(true)
             .redirectOutput(said.toFile())
             .start();
-    assertThat(checker.waitFor(60, TimeUnit.SECONDS)).as("Byteman's checker ended").isTrue();
+    assertThat(checker.waitFor(Settings.patience().toSeconds(), TimeUnit.SECONDS))
+        .as("Byteman's checker ended")
+        .isTrue();
     return Files.readString(said);
   }
 

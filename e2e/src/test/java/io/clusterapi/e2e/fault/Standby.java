@@ -81,7 +81,7 @@ public final class Standby implements AutoCloseable {
   int get(String path, String authorization) throws IOException, InterruptedException {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-            .timeout(Duration.ofSeconds(10));
+            .timeout(Settings.limit(Duration.ofSeconds(10)));
     if (authorization != null) {
       request.header("Authorization", authorization);
     }

@@ -2,6 +2,7 @@ package io.clusterapi.e2e.kubectl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.WorkloadCluster;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +16,8 @@ import org.junit.jupiter.api.Assumptions;
 
 /** The machine's own kubectl, in a folder of its own, against one API. */
 public final class Kubectl {
-  private static final int SECONDS = 120;
+  /** Longer than the timeouts that tests give kubectl, so that it can say what it waits for. */
+  private static final long SECONDS = Settings.patience().plusMinutes(1).toSeconds();
 
   private final Path program;
   private final Path folder;

@@ -181,7 +181,7 @@ class KubectlTest {
             "-n",
             ns,
             "--for=jsonpath={.spec.replicas}=1",
-            "--timeout=90s")) {
+            "--timeout=" + Settings.patience().toSeconds() + "s")) {
       kubectl.ok("scale", "md/md", "-n", ns, "--replicas=1");
       await().atMost(Settings.patience()).until(() -> !wait.process().isAlive());
       assertThat(wait.text()).contains("condition met");
@@ -198,9 +198,21 @@ class KubectlTest {
 
     assertThat(
             kubectl.ok(
-                "wait", "cluster/awaited", "-n", ns, "--for=condition=Available", "--timeout=110s"))
+                "wait",
+                "cluster/awaited",
+                "-n",
+                ns,
+                "--for=condition=Available",
+                "--timeout=" + Settings.patience().toSeconds() + "s"))
         .contains("condition met");
-    kubectl.ok("delete", "cluster", "awaited", "-n", ns, "--cascade=foreground", "--timeout=110s");
+    kubectl.ok(
+        "delete",
+        "cluster",
+        "awaited",
+        "-n",
+        ns,
+        "--cascade=foreground",
+        "--timeout=" + Settings.patience().toSeconds() + "s");
 
     assertThat(cluster.cluster()).isEmpty();
     assertThat(cluster.machines()).isEmpty();

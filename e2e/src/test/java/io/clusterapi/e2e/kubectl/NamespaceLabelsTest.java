@@ -3,6 +3,7 @@ package io.clusterapi.e2e.kubectl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.e2e.stack.OnTheStack;
+import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Stack;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -56,7 +57,8 @@ class NamespaceLabelsTest {
     await(kubectl, "Ready");
     assertThat(stack.ledger().live("tenant")).isNotEmpty();
 
-    kubectl.ok("delete", "namespace", "tenant", "--timeout=110s");
+    kubectl.ok(
+        "delete", "namespace", "tenant", "--timeout=" + Settings.patience().toSeconds() + "s");
     kubectl.ok("delete", "awsclusterroleidentity", "not-for-dev");
     assertThat(stack.ledger().live("tenant")).isEmpty();
   }
@@ -68,6 +70,6 @@ class NamespaceLabelsTest {
         "-n",
         "tenant",
         "--for=condition=" + condition,
-        "--timeout=110s");
+        "--timeout=" + Settings.patience().toSeconds() + "s");
   }
 }

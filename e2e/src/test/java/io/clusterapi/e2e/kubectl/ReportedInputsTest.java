@@ -88,13 +88,21 @@ class ReportedInputsTest {
                 "jsonpath={.status.conditions[*].message}"))
         .containsAnyOf("opaque-one", "mistyped");
 
-    kubectl.ok("delete", "namespace", NAMESPACE, "--timeout=110s");
+    kubectl.ok(
+        "delete", "namespace", NAMESPACE, "--timeout=" + Settings.patience().toSeconds() + "s");
     assertThat(kubectl.ok("get", "cluster-api,secrets,configmaps", "-n", NAMESPACE))
         .contains("No resources found");
   }
 
   private void await(String object, String condition) throws Exception {
-    assertThat(kubectl.ok("wait", object, "-n", NAMESPACE, condition, "--timeout=110s"))
+    assertThat(
+            kubectl.ok(
+                "wait",
+                object,
+                "-n",
+                NAMESPACE,
+                condition,
+                "--timeout=" + Settings.patience().toSeconds() + "s"))
         .contains("condition met");
   }
 

@@ -6,12 +6,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.e2e.stack.ManifestTopic;
 import io.clusterapi.e2e.stack.OnTheStack;
+import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.cluster.Recipe;
 import io.clusterapi.model.operations.Protection;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
@@ -62,6 +64,7 @@ class SafeDeletionTest {
     ok("annotate -n guarded cluster/guarded " + Protection.ANNOTATION + "=true");
     for (String kind : List.of("md", "kcp", "awscluster")) {
       Awaitility.await()
+          .atMost(Settings.patience())
           .untilAsserted(() -> refused("delete -n guarded --dry-run=server --all " + kind));
     }
 
@@ -102,7 +105,13 @@ class SafeDeletionTest {
     assertThat(clusterctl(stack, 0, name, "--dry-run"))
         .contains("Machines (2)", "In the cloud", "Keys (4)", "no verified etcd snapshot");
 
-    assertThat(ok("delete --ignore-not-found --timeout=60s -f " + name + ".yaml"))
+    assertThat(
+            ok(
+                "delete --ignore-not-found --timeout="
+                    + Settings.patience().toSeconds()
+                    + "s -f "
+                    + name
+                    + ".yaml"))
         .contains("Cluster " + name + "/" + name, "is used by");
 
     awaitEmptyCloud(cluster);
@@ -123,7 +132,10 @@ class SafeDeletionTest {
     try {
       ok(
           "create secret generic other --from-literal=AccessKeyID=a --from-literal=SecretAccessKey=b");
-      ok("delete secret other --timeout=5s");
+      ok(
+          "delete secret other --timeout="
+              + Settings.limit(Duration.ofSeconds(5)).toSeconds()
+              + "s");
       ok("delete -n late cluster/late --dry-run=server");
     } finally {
       stack.local().startService(provider);

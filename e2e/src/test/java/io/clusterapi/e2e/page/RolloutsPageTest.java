@@ -128,7 +128,7 @@ class RolloutsPageTest {
             .asText());
     user.click("Rollouts");
     user.sees("[data-stage=prod]", "2 up to date");
-    clusterctl(0, "rollout status --watch --timeout 120");
+    clusterctl(0, "rollout status --watch --timeout " + Settings.patience().toSeconds());
   }
 
   private void thePlanOfFilesTellsOrderAndTime() throws Exception {
@@ -153,7 +153,7 @@ class RolloutsPageTest {
     kubectl("apply -f " + file(BREAKS_THE_BOOT));
     user.sees(STATE, "In progress");
 
-    assertThat(clusterctl(4, "rollout status --watch --timeout 120"))
+    assertThat(clusterctl(4, "rollout status --watch --timeout " + Settings.patience().toSeconds()))
         .contains("is in progress", "is stopped", "rollout skip staging");
     user.sees(STATE, "Stopped", "staging");
     user.sees("[data-stage=canary] [data-cluster]", "Failed", "Skip");
@@ -207,7 +207,7 @@ class RolloutsPageTest {
     Commands.clusterctl(
         stack.local().kubeconfig(), 0, "move --from-directory " + folder.resolve("archive"));
 
-    clusterctl(4, "rollout status --watch --timeout 120");
+    clusterctl(4, "rollout status --watch --timeout " + Settings.patience().toSeconds());
     user.sees("[data-stage=prod]", "2 held");
     assertThat(machinesOf("shop-us")).isEqualTo(before);
   }
@@ -215,7 +215,8 @@ class RolloutsPageTest {
   private void aRevertEndsTheStop() throws Exception {
     kubectl("apply -f " + file(""));
 
-    clusterctl(0, "rollout status --watch --keep-going --timeout 120");
+    clusterctl(
+        0, "rollout status --watch --keep-going --timeout " + Settings.patience().toSeconds());
     user.sees(STATE, "Complete");
   }
 
@@ -244,7 +245,7 @@ class RolloutsPageTest {
     user.clickOn("[aria-label='Skip shop-eu']");
     user.clickOn("dialog [type=submit]");
     user.sees("[data-cluster='retail/shop-eu']", "Skipped", "Include");
-    clusterctl(0, "rollout status --watch --timeout 120");
+    clusterctl(0, "rollout status --watch --timeout " + Settings.patience().toSeconds());
     clusterctl(0, "rollout skip shop-eu --undo");
     assertThat(machinesOf("shop-eu")).isEqualTo(frozen);
     assertThat(machinesOf("shop-us")).isNotEqualTo(open);

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.benchmarks.browser.Chromium;
 import io.clusterapi.clusterctl.OperationObjects;
 import io.clusterapi.e2e.stack.Commands;
+import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.SimulatedClouds;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
@@ -103,7 +104,7 @@ class SafeguardsPageTest {
   @Test
   @Order(1)
   void aSnapshotShowsWithItsStoreAndItsHistory() {
-    clusterctl(0, "snapshot take shop --name first --timeout 180");
+    clusterctl(0, "snapshot take shop --name first --timeout " + Settings.patience().toSeconds());
 
     user.sees(READY, "EtcdSnapshot first", "MiB");
     user.sees(READY, "SnapshotStore disk");
@@ -123,7 +124,7 @@ class SafeguardsPageTest {
   void aFailedSnapshotShowsUntilAScheduleTakesAnother() throws Exception {
     SimulatedClouds clouds = new SimulatedClouds(stack);
     clouds.fillEtcd("shop", Map.of("live", 1 << 20, "snapshots", "FLIPPED_BYTE"));
-    clusterctl(1, "snapshot take shop --name broken --timeout 180");
+    clusterctl(1, "snapshot take shop --name broken --timeout " + Settings.patience().toSeconds());
     clouds.fillEtcd("shop", Map.of("live", 1 << 20, "snapshots", "NONE"));
     user.sees(PROBLEM, "Snapshots fail", "etcd");
     user.capture("snapshot-problem");

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Tag("real")
 class DatabaseFailoverTest {
-  private static final Duration LIMIT = Duration.ofSeconds(20);
+  private static final Duration LIMIT = Settings.limit(Duration.ofSeconds(20));
   private static final String BRIDGE = "capi-db";
 
   /**

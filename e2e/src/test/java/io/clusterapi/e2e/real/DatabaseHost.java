@@ -46,6 +46,7 @@ final class DatabaseHost implements AutoCloseable {
             StopSignal.TERM);
     // Until sleep runs, the namespaces may be those of this test.
     await()
+        .atMost(Settings.patience())
         .until(
             () ->
                 Files.readString(Path.of("/proc/" + namespaces.pid() + "/comm"))

@@ -118,9 +118,13 @@ final class HostedStack implements AutoCloseable {
             .replace("port: 443", "port: " + stack.port(Component.GATEWAY))
             .replace("\nspec:\n", "\nspec:\n  insecureSkipTLSVerify: true\n");
     host.ok("apply", host.file(services));
-    host.ok("wait", "--for=condition=Available", "--timeout=120s", host.file(services));
+    host.ok(
+        "wait",
+        "--for=condition=Available",
+        "--timeout=" + Settings.patience().toSeconds() + "s",
+        host.file(services));
     await()
-        .atMost(Duration.ofSeconds(90))
+        .atMost(Settings.patience())
         .pollInterval(Duration.ofMillis(500))
         .untilAsserted(
             () ->

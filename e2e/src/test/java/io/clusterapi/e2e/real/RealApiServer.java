@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.clusterapi.certificates.CertificateAuthority;
 import io.clusterapi.certificates.CertificateAuthority.Issued;
 import io.clusterapi.certificates.CertificateAuthority.Use;
+import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.embedded.Ports;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -105,7 +106,7 @@ final class RealApiServer implements AutoCloseable {
         "--requestheader-group-headers=X-Remote-Group",
         "--requestheader-extra-headers-prefix=X-Remote-Extra-");
     await("the API server; its log is in " + folder)
-        .atMost(Duration.ofMinutes(3))
+        .atMost(Settings.patience())
         .pollInterval(Duration.ofSeconds(1))
         .failFast(() -> !processes.stream().allMatch(Process::isAlive))
         .until(() -> run("get", "--raw=/readyz").code() == 0);
@@ -175,7 +176,7 @@ final class RealApiServer implements AutoCloseable {
   Run run(String... arguments) throws IOException, InterruptedException {
     Path output = Files.createTempFile(folder, "kubectl", ".out");
     Process kubectl = startKubectl(output, arguments);
-    assertThat(kubectl.waitFor(3, TimeUnit.MINUTES))
+    assertThat(kubectl.waitFor(Settings.patience().toSeconds(), TimeUnit.SECONDS))
         .as("kubectl %s ends", List.of(arguments))
         .isTrue();
     processes.remove(kubectl);

@@ -84,7 +84,7 @@ class RealHostTest {
   static void eventually(ThrowingRunnable assertion) {
     await()
         .pollInSameThread()
-        .atMost(Duration.ofSeconds(90))
+        .atMost(Settings.patience())
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(500))
         .untilAsserted(assertion);
@@ -398,7 +398,12 @@ class RealHostTest {
     stack.stop(provider);
 
     host.ok("delete", "namespace", "aws", "--wait=false");
-    host.ok("delete", "namespace", "empty", "other", "--timeout=120s");
+    host.ok(
+        "delete",
+        "namespace",
+        "empty",
+        "other",
+        "--timeout=" + Settings.patience().toSeconds() + "s");
 
     assertThat(host.ok("get", "namespace", "aws")).contains("Terminating");
     assertThat(host.run("get", "awsclusters", "-v=6").output())
@@ -421,7 +426,7 @@ class RealHostTest {
 
     stack.stop(Component.GATEWAY);
 
-    assertThat(watch.waitFor(30, TimeUnit.SECONDS)).isTrue();
+    assertThat(watch.waitFor(Settings.patience().toSeconds(), TimeUnit.SECONDS)).isTrue();
     assertThat(watch.exitValue()).as(Files.readString(output)).isZero();
   }
 }

@@ -12,6 +12,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.clusterctl.Watch;
 import io.clusterapi.e2e.stack.Commands;
+import io.clusterapi.e2e.stack.Settings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -40,7 +41,7 @@ class RealStoryTest {
   /** Longer than the pause between two evictions. */
   private static final Duration HELD = Duration.ofSeconds(25);
 
-  private static final Duration NOTICED = Duration.ofSeconds(10);
+  private static final Duration NOTICED = Settings.limit(Duration.ofSeconds(10));
 
   private RealCluster cluster;
   private JsonNode killed;

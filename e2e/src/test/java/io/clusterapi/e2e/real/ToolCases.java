@@ -70,7 +70,7 @@ record ToolCases(RealApiServer host, Path folder) {
           NAMESPACE,
           "cluster/shop",
           "--for=condition=ControlPlaneAvailable",
-          "--timeout=120s");
+          "--timeout=" + Settings.patience().toSeconds() + "s");
       patch(
           "clusterclass/aws",
           "{upgrade: {external: {generateUpgradePlanExtension: on-generateupgradeplan.gate}}}");
@@ -124,7 +124,11 @@ record ToolCases(RealApiServer host, Path folder) {
               namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: tools}}
             """
                 .formatted(extension.caBundle(), extension.url())));
-    host.ok("wait", "extensionconfig/gate", "--for=condition=Discovered", "--timeout=90s");
+    host.ok(
+        "wait",
+        "extensionconfig/gate",
+        "--for=condition=Discovered",
+        "--timeout=" + Settings.patience().toSeconds() + "s");
   }
 
   /** The autoscaler reads it to scale from zero. */
@@ -143,7 +147,7 @@ record ToolCases(RealApiServer host, Path folder) {
     eventually(() -> host.ok("wait", standIn, "--for=condition=Established"));
     String deleted = read(standIn, ".metadata.uid");
 
-    host.ok("delete", standIn, "--timeout=60s");
+    host.ok("delete", standIn, "--timeout=" + Settings.patience().toSeconds() + "s");
 
     eventually(() -> assertThat(read(standIn, ".metadata.uid")).isNotEqualTo(deleted));
     assertThat(read("cluster/shop", ".metadata")).doesNotContain("deletionTimestamp");

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.clusterapi.e2e.stack.Commands;
+import io.clusterapi.e2e.stack.Settings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -13,7 +14,6 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -78,7 +78,7 @@ public final class S3Server implements AutoCloseable {
         new S3Server(Files.createDirectories(folder.toAbsolutePath()), listenAddress + ":" + port);
     try {
       await("MinIO starts")
-          .atMost(Duration.ofMinutes(1))
+          .atMost(Settings.patience())
           .untilAsserted(() -> server.call("PUT", BUCKET, ""));
     } catch (RuntimeException e) {
       server.close();

@@ -294,6 +294,7 @@ class SnapshotsTest {
 
     // Times have whole seconds, and the second snapshot must be the newer.
     await()
+        .atMost(Settings.patience())
         .until(
             () ->
                 Instant.now()

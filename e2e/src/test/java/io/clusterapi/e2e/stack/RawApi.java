@@ -31,7 +31,7 @@ public final class RawApi {
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             // A hundred handshakes at once take seconds on a busy machine.
-            .connectTimeout(Duration.ofSeconds(30))
+            .connectTimeout(Settings.limit(Duration.ofSeconds(30)))
             .sslContext(AdminTls.context(local.pki()))
             .build();
   }
@@ -74,7 +74,7 @@ public final class RawApi {
       throws IOException, InterruptedException {
     HttpRequest request =
         HttpRequest.newBuilder(address.resolve(path))
-            .timeout(Duration.ofSeconds(60))
+            .timeout(Settings.limit(Duration.ofSeconds(60)))
             .header("Accept", accept)
             .header("Content-Type", contentType)
             .method(
