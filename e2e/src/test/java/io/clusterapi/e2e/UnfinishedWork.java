@@ -115,7 +115,7 @@ final class UnfinishedWork {
     store.clusterctl(
         0,
         "snapshot restore demo --snapshot stored --yes --timeout "
-            + Settings.limit(Settings.patience()).toSeconds());
+            + Settings.patience().toSeconds());
 
     assertThat(ApiClient.of(kubeconfig).get("v1", "ConfigMap", NAMESPACE, "precious")).isPresent();
   }

@@ -76,16 +76,20 @@ public final class Settings {
 
   /**
    * Returns a time limit for this lane. The long lane has the machine to itself, and a simulation
-   * has its own time, so both check the stated limit. Otherwise a second stack or a build takes
-   * some of the processor.
+   * has its own time, so both check the stated limit. Otherwise the limit only ends a test that is
+   * stuck.
    */
   public static Duration limit(Duration stated) {
-    return thorough() || Agent.isInstalled() ? stated : stated.multipliedBy(3);
+    return checksTimes() ? stated : stated.plus(patience());
+  }
+
+  private static boolean checksTimes() {
+    return thorough() || Agent.isInstalled();
   }
 
   /** {@code capi.e2e.patience}: seconds anything may take before it counts as stuck. */
   public static Duration patience() {
-    return Duration.ofSeconds(Integer.getInteger("capi.e2e.patience", 180));
+    return Duration.ofSeconds(Integer.getInteger("capi.e2e.patience", checksTimes() ? 180 : 600));
   }
 
   /**
