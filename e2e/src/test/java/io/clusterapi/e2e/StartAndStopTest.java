@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.embedded.test.Background;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.LocalStack;
 import io.clusterapi.local.Options;
@@ -47,7 +48,7 @@ class StartAndStopTest {
       HttpResponse<Stream<String>> watch =
           http.send(request(local, MACHINES + "?watch=true"), BodyHandlers.ofLines());
 
-      CompletableFuture<Void> stop = CompletableFuture.runAsync(() -> local.stop(SERVICE));
+      CompletableFuture<Void> stop = Background.run(() -> local.stop(SERVICE));
       await()
           .atMost(Settings.patience())
           .until(() -> get(local, "/q/health/ready").statusCode() == 503);
@@ -74,7 +75,7 @@ class StartAndStopTest {
 
   private static CompletableFuture<Void> startAndSeeItWait(LocalStack local) throws Exception {
     int known = Files.readString(local.logFile(SERVICE)).length();
-    CompletableFuture<Void> start = CompletableFuture.runAsync(() -> local.startService(SERVICE));
+    CompletableFuture<Void> start = Background.run(() -> local.startService(SERVICE));
     await("a log line about the database")
         .atMost(Settings.patience())
         .until(() -> Files.readString(local.logFile(SERVICE)).indexOf(WAITS, known) >= 0);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.FakeApi;
 import io.clusterapi.clusterctl.TestObjects;
+import io.clusterapi.embedded.test.Background;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -62,7 +63,7 @@ class ClusterctlTest extends CommandTest {
   void watchingPrintsChangesUntilTheClusterIsGone() {
     putReadyCluster();
     CompletableFuture<Integer> code =
-        CompletableFuture.supplyAsync(() -> run("describe", "cluster", "demo", "--watch"));
+        Background.supply(() -> run("describe", "cluster", "demo", "--watch"));
     await()
         .until(
             () ->
@@ -121,8 +122,7 @@ class ClusterctlTest extends CommandTest {
   @Test
   void deletingShowsTheProgressUntilTheClusterIsGone() {
     putReadyCluster();
-    CompletableFuture<Integer> code =
-        CompletableFuture.supplyAsync(() -> run("delete", "cluster", "demo"));
+    CompletableFuture<Integer> code = Background.supply(() -> run("delete", "cluster", "demo"));
     await()
         .until(
             () ->

@@ -4,6 +4,7 @@ import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterapi.embedded.test.Background;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -64,7 +65,7 @@ class EmbeddedPostgresTest {
     signal("STOP", child);
     first.kill();
     CompletableFuture<EmbeddedPostgres> second =
-        CompletableFuture.supplyAsync(() -> EmbeddedPostgres.start(settings));
+        Background.supply(() -> EmbeddedPostgres.start(settings));
     try {
       while (!second.isDone()
           && !Files.readString(settings.logFile()).contains("pre-existing shared memory block")) {

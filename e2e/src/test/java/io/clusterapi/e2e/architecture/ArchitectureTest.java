@@ -25,6 +25,9 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -251,6 +254,21 @@ class ArchitectureTest {
         .orShould()
         .callMethodWhere(target(nameMatching("newWorkStealingPool|ofVirtual|.*VirtualThread.*")))
         .because("such threads would run outside the simulation's order and time")
+        .check(classes);
+  }
+
+  @Test
+  void backgroundWorkNamesItsExecutor() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage("io.clusterapi.simulation..")
+        .should()
+        .callMethod(CompletableFuture.class, "runAsync", Runnable.class)
+        .orShould()
+        .callMethod(CompletableFuture.class, "supplyAsync", Supplier.class)
+        .orShould()
+        .callMethod(CompletableFuture.class, "delayedExecutor", long.class, TimeUnit.class)
+        .because("on JDK 25 and two cores, the default pool has one thread, which timers also need")
         .check(classes);
   }
 

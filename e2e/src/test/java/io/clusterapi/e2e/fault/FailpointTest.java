@@ -9,6 +9,7 @@ import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
+import io.clusterapi.embedded.test.Background;
 import io.clusterapi.local.Component;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -130,7 +131,7 @@ class FailpointTest {
         rules.install(service, List.of(failpoint.rule(1 + random.nextInt(most), file)));
         run.history().fault("failpoint " + failpoint, service.id());
         // Beside it: what the user asks of a service that is dead is answered by its successor.
-        CompletableFuture<Void> user = CompletableFuture.runAsync(() -> unchecked(trigger));
+        CompletableFuture<Void> user = Background.run(() -> unchecked(trigger));
         Awaitility.await(failpoint + " in " + service.id())
             .atMost(Settings.patience())
             .until(() -> !stack.local().isAlive(service));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Stack;
+import io.clusterapi.embedded.test.Background;
 import io.clusterapi.local.Component;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ class KillTest {
       }
       AtomicBoolean enough = new AtomicBoolean();
       CompletableFuture<Void> users =
-          CompletableFuture.runAsync(() -> users(clusters, controlPlane, rounds, enough, run));
+          Background.run(() -> users(clusters, controlPlane, rounds, enough, run));
       int kills = 0;
       // 300 kills take the better part of an hour: who dies needs seconds to be there again.
       long end = System.nanoTime() + FaultSettings.longest().toNanos();

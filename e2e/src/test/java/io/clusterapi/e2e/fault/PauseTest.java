@@ -3,6 +3,7 @@ package io.clusterapi.e2e.fault;
 import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Stack;
+import io.clusterapi.embedded.test.Background;
 import io.clusterapi.local.Component;
 import java.time.Duration;
 import java.util.List;
@@ -41,7 +42,7 @@ class PauseTest {
       for (Component victim : victims) {
         workers = 3 - workers;
         int wanted = workers;
-        CompletableFuture<Void> user = CompletableFuture.runAsync(() -> scale(cluster, wanted));
+        CompletableFuture<Void> user = Background.run(() -> scale(cluster, wanted));
         // In the midst of it, some milliseconds after the wish was written.
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(run.random(victim.id()).nextInt(300)));
         nemesis.pause(victim);

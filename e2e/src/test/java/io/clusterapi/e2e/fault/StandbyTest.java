@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.Stack;
+import io.clusterapi.embedded.test.Background;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.LocalStack;
 import io.clusterapi.local.ManagementPki;
@@ -56,7 +57,7 @@ class StandbyTest {
   private static void takeover(
       Recording run, FaultCluster cluster, int workers, int port, String what) throws Exception {
     Instant start = Instant.now();
-    CompletableFuture<Void> leads = CompletableFuture.runAsync(() -> Standby.awaitLeader(port));
+    CompletableFuture<Void> leads = Background.run(() -> Standby.awaitLeader(port));
     cluster.scale(1, workers);
     leads.get();
     run.measure(what, LIMIT, Duration.between(start, Instant.now()));

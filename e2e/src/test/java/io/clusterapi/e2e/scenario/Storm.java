@@ -3,6 +3,7 @@ package io.clusterapi.e2e.scenario;
 import io.clusterapi.e2e.fault.Nemesis;
 import io.clusterapi.e2e.fault.Recording;
 import io.clusterapi.e2e.stack.SimulatedClouds;
+import io.clusterapi.embedded.test.Background;
 import io.clusterapi.local.Component;
 import io.clusterapi.simulation.fault.Faults;
 import io.clusterapi.simulation.fault.Faults.Fault;
@@ -48,7 +49,7 @@ final class Storm implements AutoCloseable {
     }
     clouds.begin();
     Random pauses = new Random(random.nextLong());
-    restarts = CompletableFuture.runAsync(() -> restartServices(pauses));
+    restarts = Background.run(() -> restartServices(pauses));
   }
 
   /** Starts each service again that has died, as Kubernetes would. */

@@ -60,7 +60,10 @@ public final class OpenWatches {
     if (delay.compareTo(PATIENCE) <= 0) {
       endAll();
     } else {
-      CompletableFuture.delayedExecutor(delay.minus(PATIENCE).toMillis(), TimeUnit.MILLISECONDS)
+      CompletableFuture.delayedExecutor(
+              delay.minus(PATIENCE).toMillis(),
+              TimeUnit.MILLISECONDS,
+              work -> new Thread(work, "capi-end-watches").start())
           .execute(
               () -> {
                 first

@@ -3,6 +3,7 @@ package io.clusterapi.vsphere;
 import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.embedded.test.Background;
 import io.clusterapi.provider.contract.OnSimulator;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.simulator.cloud.Fault;
@@ -92,7 +93,7 @@ class LongClonesTest extends OnSimulator<VSphereFixture> {
   /** An operation that follows the clone blocks the run, so another thread ends the clone. */
   private void endCloneDuring(Runnable steps) {
     CompletableFuture<Void> ended =
-        CompletableFuture.runAsync(
+        Background.run(
             () -> {
               await().until(() -> countCalls("CloneVM_Task") > 0);
               int before = countCalls("RetrievePropertiesEx");

@@ -4,6 +4,7 @@ import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
 import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.embedded.test.Background;
 import io.clusterapi.simulator.machine.CommandResult;
 import io.clusterapi.simulator.machine.Machine;
 import io.fabric8.kubernetes.api.model.Node;
@@ -175,8 +176,7 @@ class KubeadmJoinTest {
     cloud.init();
     try (KubernetesClient client = cloud.client()) {
       cloud.createToken(client, Instant.now().plusSeconds(900));
-      CompletableFuture<Machine> joining =
-          CompletableFuture.supplyAsync(() -> cloud.joinControlPlane(2));
+      CompletableFuture<Machine> joining = Background.supply(() -> cloud.joinControlPlane(2));
       await().until(() -> cloud.clusters.clusters().get(0).members().size() == 2);
       ClusterView before = cloud.clusters.clusters().get(0);
       assertThat(before.members().get(1).name()).isEmpty();

@@ -9,6 +9,7 @@ import io.clusterapi.clusterctl.OperationObjects;
 import io.clusterapi.clusterctl.command.Clusterctl;
 import io.clusterapi.clusterctl.command.CommandTest;
 import io.clusterapi.clusterctl.command.options.Terminal;
+import io.clusterapi.embedded.test.Background;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.OperationKinds;
@@ -20,7 +21,6 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -178,7 +178,7 @@ class SnapshotCommandsTest extends CommandTest {
     server.put(restore.deepCopy());
     assertFails("from the snapshot old", "restore", "web", "--yes", "--snapshot=new");
 
-    var command = CompletableFuture.supplyAsync(() -> run("snapshot", "restore", "web", "--yes"));
+    var command = Background.supply(() -> run("snapshot", "restore", "web", "--yes"));
     await().until(() -> out.toString().contains("  Booting: web-x"));
     in(restore, Progress.ready("Restored", "it runs"))
         .withObject("/status")

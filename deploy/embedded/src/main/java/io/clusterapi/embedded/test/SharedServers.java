@@ -88,7 +88,7 @@ public final class SharedServers {
       Path folder = temporaryFolder();
       CompletableFuture<EmbeddedPostgres> database =
           postgres
-              ? CompletableFuture.supplyAsync(() -> startPostgres(folder))
+              ? Background.supply(() -> startPostgres(folder))
               : CompletableFuture.completedFuture(null);
       EmbeddedKafka broker =
           kafka ? EmbeddedKafka.start(KafkaSettings.in(folder.resolve("kafka"))) : null;

@@ -27,6 +27,9 @@ public class TopicSetup {
   private static final Logger LOG = Logger.getLogger(TopicSetup.class);
   private static final Duration AGAIN = Duration.ofSeconds(5);
 
+  /** The setup blocks while Kafka is away. A pool of Quarkus would make a shutdown wait for it. */
+  public static final Executor OWN_THREAD = work -> new Thread(work, "capi-topics").start();
+
   private final KafkaSetup setup;
   private final CompletableFuture<Void> done = new CompletableFuture<>();
   private volatile CompletableFuture<Void> placesFree = CompletableFuture.completedFuture(null);
@@ -80,7 +83,8 @@ public class TopicSetup {
               } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
               }
-            });
+            },
+            OWN_THREAD);
   }
 
   /** Ends when {@link #takePlaces} would no longer remove the consumers of this process. */
@@ -106,7 +110,8 @@ public class TopicSetup {
   }
 
   private void again(Duration timeout, BooleanSupplier leads) {
-    Executor later = CompletableFuture.delayedExecutor(AGAIN.toMillis(), TimeUnit.MILLISECONDS);
+    Executor later =
+        CompletableFuture.delayedExecutor(AGAIN.toMillis(), TimeUnit.MILLISECONDS, OWN_THREAD);
     later.execute(
         () -> {
           if (stopped) {

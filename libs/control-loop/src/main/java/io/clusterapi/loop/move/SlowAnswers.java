@@ -38,7 +38,7 @@ final class SlowAnswers<T> {
     // The client may never ask again.
     answer.whenCompleteAsync(
         (result, failure) -> begun.remove(question, answer),
-        CompletableFuture.delayedExecutor(KEPT_MINUTES, TimeUnit.MINUTES));
+        CompletableFuture.delayedExecutor(KEPT_MINUTES, TimeUnit.MINUTES, Runnable::run));
     return Optional.empty();
   }
 }

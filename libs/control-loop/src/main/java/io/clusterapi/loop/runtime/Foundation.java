@@ -59,7 +59,7 @@ class Foundation {
   void lay(@Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE) StartupEvent event) {
     CompletableFuture<Boolean> leads = new CompletableFuture<>();
     CompletableFuture<Void> topicsThere =
-        CompletableFuture.runAsync(() -> topics.run(PATIENCE, leads::join));
+        CompletableFuture.runAsync(() -> topics.run(PATIENCE, leads::join), TopicSetup.OWN_THREAD);
     try {
       database.retryWhileAway(database::check);
       if (candidate) {
@@ -122,7 +122,8 @@ class Foundation {
       Quarkus.asyncExit(1);
     } catch (SQLException | RuntimeException e) {
       LOG.warnf("this process cannot lead yet: %s", e.getMessage());
-      CompletableFuture.delayedExecutor(TRY_AGAIN.toMillis(), TimeUnit.MILLISECONDS)
+      CompletableFuture.delayedExecutor(
+              TRY_AGAIN.toMillis(), TimeUnit.MILLISECONDS, Infrastructure.getDefaultWorkerPool())
           .execute(
               () ->
                   locks

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterapi.embedded.Ports;
+import io.clusterapi.embedded.test.Background;
 import io.clusterapi.embedded.test.EmbeddedServers;
 import io.quarkus.reactive.pg.client.PgPoolCreator;
 import io.vertx.core.Future;
@@ -64,7 +65,7 @@ class OutageTest {
     AtomicInteger tries = new AtomicInteger();
 
     CompletableFuture<Void> start =
-        CompletableFuture.runAsync(
+        Background.run(
             () ->
                 database.retryWhileAway(
                     () -> {

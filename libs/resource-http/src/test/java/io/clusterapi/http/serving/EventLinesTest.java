@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.embedded.test.Background;
 import io.clusterapi.http.protocol.ApiPath;
 import io.clusterapi.http.protocol.Representation;
 import io.clusterapi.loop.persistence.StoredResource;
@@ -67,7 +68,7 @@ class EventLinesTest {
     CountDownLatch begun = new CountDownLatch(1);
     CountDownLatch goOn = new CountDownLatch(1);
     CompletableFuture<Buffer> large =
-        CompletableFuture.supplyAsync(
+        Background.supply(
             () ->
                 line(
                     Representation.JSON,
@@ -80,9 +81,9 @@ class EventLinesTest {
                     }));
     assertThat(begun.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
     CompletableFuture<Buffer> other =
-        CompletableFuture.supplyAsync(() -> line(Representation.JSON, "MODIFIED", 8, "other"));
+        Background.supply(() -> line(Representation.JSON, "MODIFIED", 8, "other"));
     CompletableFuture<Buffer> same =
-        CompletableFuture.supplyAsync(() -> line(Representation.JSON, "MODIFIED", 7, "large"));
+        Background.supply(() -> line(Representation.JSON, "MODIFIED", 7, "large"));
     assertThat(other.get(PATIENCE.toSeconds(), TimeUnit.SECONDS).toString()).contains("other");
     assertThat(large).isNotDone();
     goOn.countDown();

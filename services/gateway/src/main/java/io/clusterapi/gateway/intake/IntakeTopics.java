@@ -57,7 +57,10 @@ class IntakeTopics {
 
   /** Takes no predecessor's place: the gateway's own consumer may have joined by now. */
   private void tryAgain() {
-    CompletableFuture.delayedExecutor(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+    CompletableFuture.delayedExecutor(
+            TIMEOUT.toMillis(),
+            TimeUnit.MILLISECONDS,
+            work -> new Thread(work, "capi-topics").start())
         .execute(
             () -> {
               try {
