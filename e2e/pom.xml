@@ -8,6 +8,8 @@
     <!-- All suites in one JVM, each against whole stacks: a busy machine takes several times as long as a quiet one. -->
     <surefire.timeout>5400</surefire.timeout>
     <surefire.method.timeout>20 m</surefire.method.timeout>
+    <!-- ArchitectureTest holds all classes of the project. -->
+    <surefire.heap>2g</surefire.heap>
     <e2e.forks>1</e2e.forks>
     <!-- The second compiler pays only in a simulation that runs for hours. In CI it costs more CPU than it saves. -->
     <e2e.jit></e2e.jit>
