@@ -15,6 +15,7 @@ public final class PlannerAnnotations {
       List.of(
           RolloutAnnotations.STATE,
           RolloutAnnotations.REPORT,
+          RolloutAnnotations.HELD_AT,
           RolloutAnnotations.ROTATION,
           RolloutAnnotations.ROTATION_AT_WORK,
           StageMember.ANNOTATION,

@@ -28,6 +28,9 @@ public final class RolloutAnnotations {
   /** On a control plane, while that rotation works on a phase and does not rest. */
   public static final String ROTATION_AT_WORK = Groups.OPERATIONS + "/rotation-at-work";
 
+  /** On a KubeadmControlPlane whose declared version is held for any cause: the version it runs. */
+  public static final String HELD_AT = Groups.OPERATIONS + "/held-at";
+
   private RolloutAnnotations() {}
 
   /**

@@ -40,7 +40,7 @@ import io.clusterapi.model.bootstrap.KubeadmConfigStatus;
 import io.clusterapi.model.bootstrap.KubeadmConfigTemplate;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.operations.EtcdRestore;
-import io.clusterapi.model.rollout.RolloutReport;
+import io.clusterapi.model.rollout.RolloutAnnotations;
 import io.clusterapi.planning.Note;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -332,9 +332,8 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
               snapshot.all(KubeadmControlPlane.class).stream()
                   .map(
                       found ->
-                          RolloutReport.of(Metadata.annotations(found))
-                              .map(RolloutReport::heldAt)
-                              .orElse(found.getSpec().version))
+                          Metadata.annotations(found)
+                              .getOrDefault(RolloutAnnotations.HELD_AT, found.getSpec().version))
                   .findFirst()
                   .orElse(scope.version()),
               certificates,

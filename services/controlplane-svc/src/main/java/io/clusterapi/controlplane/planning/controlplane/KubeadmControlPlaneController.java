@@ -43,6 +43,7 @@ import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.controlplane.KubeadmControlPlaneStatus;
 import io.clusterapi.model.operations.AccessGrant;
+import io.clusterapi.model.rollout.RolloutAnnotations;
 import io.clusterapi.model.waiting.Phrases;
 import io.clusterapi.planning.Note;
 import io.clusterapi.planning.Obstacle;
@@ -121,6 +122,10 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
     scope.remember(
         scope.memory().keepingMachines(uids).withRunning(scope.replacementGate().running()));
     scope.gate().writeReport(controlPlane);
+    Metadata.setAnnotation(
+        controlPlane,
+        RolloutAnnotations.HELD_AT,
+        scope.replacementGate().findHeldVersion().orElse(null));
     UpToDate.deadlines(scope.permitted(), scope.machines())
         .filter(at -> scope.now().isBefore(at))
         .forEach(scope::wakeAt);

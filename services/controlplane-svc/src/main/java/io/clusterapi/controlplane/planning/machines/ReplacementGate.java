@@ -145,6 +145,13 @@ public final class ReplacementGate {
     return Arbiter.admits(edit(), holds);
   }
 
+  /** The version that runs, while another declared version is held. */
+  public Optional<String> findHeldVersion() {
+    return edit() == Activity.Upgrade && !admitsEdit()
+        ? Optional.of(running.version())
+        : Optional.empty();
+  }
+
   /** The first obstacle of the declared spec; empty if it is admitted. */
   public Optional<Obstacle> findHold() {
     return Arbiter.findStop(edit(), holds).map(Arbiter.Stop::obstacle);

@@ -19,6 +19,7 @@ import io.clusterapi.model.core.ContractVersionedObjectReference;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachineSet;
+import io.clusterapi.model.rollout.RolloutAnnotations;
 import io.clusterapi.model.rollout.RolloutReport;
 import io.clusterapi.planning.Activity;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -51,8 +53,7 @@ public final class PreflightChecks {
 
   /** Why a set may not create Machines yet; empty if it may. */
   public static List<String> failing(MachineSet set, ClusterSnapshot snapshot) {
-    Optional<ControlPlaneDesired> controlPlane =
-        snapshot.view(ControlPlaneDesired.class).map(PreflightChecks::asItRuns);
+    Optional<ControlPlaneDesired> controlPlane = snapshot.view(ControlPlaneDesired.class);
     if (controlPlane.isEmpty() || controlPlane.get().getVersion().isEmpty()) {
       return List.of();
     }
@@ -72,21 +73,27 @@ public final class PreflightChecks {
     return failing;
   }
 
-  /** Workers join a held control plane at the version that it runs. */
-  private static ControlPlaneDesired asItRuns(ControlPlaneDesired controlPlane) {
-    return findHeldVersion(controlPlane)
-        .map(version -> ControlPlaneDesired.newBuilder(controlPlane).setVersion(version).build())
-        .orElse(controlPlane);
-  }
-
-  private static Optional<String> findHeldVersion(ControlPlaneDesired controlPlane) {
-    return RolloutReport.of(controlPlane.getMeta().getAnnotations()).map(RolloutReport::heldAt);
+  /**
+   * The version at which a set's workers join a held control plane. A hold without a report stops
+   * only the control plane. A set of the declared version must not overtake it, and waits.
+   */
+  private static Optional<String> findHeldVersion(
+      ControlPlaneDesired controlPlane, MachineSet set) {
+    Map<String, String> annotations = controlPlane.getMeta().getAnnotations();
+    boolean ahead = controlPlane.getVersion().equals(set.getSpec().template.spec.version);
+    return RolloutReport.of(annotations)
+        .map(RolloutReport::heldAt)
+        .or(() -> Optional.ofNullable(ahead ? null : annotations.get(RolloutAnnotations.HELD_AT)));
   }
 
   private static Optional<String> problem(
-      Check check, MachineSet set, ControlPlaneDesired controlPlane, ClusterSnapshot snapshot) {
+      Check check, MachineSet set, ControlPlaneDesired declared, ClusterSnapshot snapshot) {
+    Optional<String> held = findHeldVersion(declared, set);
+    ControlPlaneDesired controlPlane =
+        held.map(version -> ControlPlaneDesired.newBuilder(declared).setVersion(version).build())
+            .orElse(declared);
     return switch (check) {
-      case ControlPlaneIsStable -> instability(controlPlane, snapshot);
+      case ControlPlaneIsStable -> instability(controlPlane, held.isPresent(), snapshot);
       case KubernetesVersionSkew -> kubeletSkew(set, controlPlane);
       case KubeadmVersionSkew -> kubeadmSkew(set, controlPlane);
       case ControlPlaneVersionSkew -> topologySkew(set, controlPlane, snapshot);
@@ -94,10 +101,10 @@ public final class PreflightChecks {
   }
 
   private static Optional<String> instability(
-      ControlPlaneDesired controlPlane, ClusterSnapshot snapshot) {
+      ControlPlaneDesired controlPlane, boolean held, ClusterSnapshot snapshot) {
     String name = controlPlane.getMeta().getKind() + " " + controlPlane.getMeta().getName();
     Optional<String> pending = TopologyVersions.findPending(snapshot, controlPlane.getVersion());
-    if (pending.isPresent()) {
+    if (pending.isPresent() && !held) {
       return Optional.of(name + " waits for its upgrade to " + pending.get());
     }
     if (controlPlane.getReplicas() == 0
@@ -122,7 +129,7 @@ public final class PreflightChecks {
         .filter(machine -> machine.getSpec().version != null)
         .filter(machine -> !runningVersion(machine).equals(controlPlane.getVersion()))
         .min(Comparator.comparing(machine -> machine.getMetadata().getName()))
-        .filter(any -> findHeldVersion(controlPlane).isEmpty())
+        .filter(any -> !held)
         .map(
             machine ->
                 "%s is upgrading to %s, its Machine %s has %s"

@@ -19,6 +19,7 @@ import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachineSet;
+import io.clusterapi.model.rollout.RolloutAnnotations;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -87,6 +88,21 @@ class PreflightChecksTest {
     deployment.getMetadata().setAnnotations(new HashMap<>(Map.of(Labels.SKIP_PREFLIGHT, checks)));
     react(world.cluster.put(deployment));
     assertThat(world.machines()).hasSize(3);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"v1.35.0, v1.34.0, 2", "v1.33.5, v1.34.0, 2", "v1.34.0, v1.34.0-rc.1, 0"})
+  void workersJoinAHeldControlPlaneButDoNotOvertakeIt(String declared, String running, int joined) {
+    ControlPlaneDesired held = ControlPlaneDesired.newBuilder(controlPlane(declared)).build();
+    member(running);
+    workers(null);
+    assertThat(world.machines()).hasSize(1);
+
+    held.getMeta().setAnnotations(Map.of(RolloutAnnotations.HELD_AT, running));
+    world.cluster.publish(held);
+    react(held);
+
+    assertThat(world.machines()).hasSize(1 + joined);
   }
 
   @Test
