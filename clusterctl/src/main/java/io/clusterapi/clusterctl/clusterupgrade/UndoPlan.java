@@ -24,7 +24,8 @@ public final class UndoPlan {
 
   /**
    * @param snapshots the candidates; the newest of an older version is chosen
-   * @param begun whether a restore of the only candidate runs. The cluster may have its version
+   * @param begun whether a restore of the only candidate has begun. The cluster may have its
+   *     version
    * @param images the values of {@code --image}
    * @throws Failure when the upgrade cannot be undone
    */

@@ -3,7 +3,10 @@ package io.clusterapi.e2e.pairs;
 import static io.clusterapi.e2e.pairs.Site.NAMESPACE;
 import static io.clusterapi.e2e.pairs.Site.OPERATIONS;
 import static io.clusterapi.e2e.stack.ClassCluster.yaml;
+import static io.clusterapi.e2e.stack.TestCluster.CONTROL_PLANE;
+import static io.clusterapi.e2e.stack.TestCluster.CORE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.e2e.manual.Reader;
@@ -11,8 +14,10 @@ import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.SimulatedRun;
 import io.clusterapi.e2e.stack.Stack;
+import io.clusterapi.model.conditions.Conditions;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -24,8 +29,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("ci")
 @Tag("simulated")
 class UndoUpgradeTest {
-  private static final String OLD = Site.VERSIONS.get(0);
-  private static final String NEW = Site.VERSIONS.get(1);
+  private static final String OLD = Site.VERSIONS.get(1);
+  private static final String NEW = Site.VERSIONS.get(2);
 
   @ParameterizedTest(name = "class {0}, policy {1}")
   @CsvSource({"true,false", "true,true", "false,true"})
@@ -48,11 +53,7 @@ class UndoUpgradeTest {
     site.create();
     site.cluster().awaitReady(1, site.allWorkers());
     assertThat(clusterctl(site, 1, "upgrade undo shop")).contains("no such verified snapshot");
-    site.apply(
-        OPERATIONS,
-        "EtcdSnapshotSchedule",
-        "daily",
-        "{clusterSelector: {}, storeName: main, every: 24h}");
+    upgradeBehindABrokenStore(site);
     ApiClient workload =
         ApiClient.of(
             Files.writeString(site.folder.resolve("kubeconfig"), site.cluster().kubeconfig()));
@@ -77,6 +78,73 @@ class UndoUpgradeTest {
         .doesNotContain("after");
     assertThat(site.cluster().cluster().orElseThrow().toString()).doesNotContain("undo-upgrade-to");
     site.assertOneInstancePerMachine();
+
+    repeatUndo(site);
+  }
+
+  /** This first upgrade also leaves a snapshot to which no undo may go back by itself. */
+  private static void upgradeBehindABrokenStore(Site site) throws Exception {
+    schedule(site, "missing");
+    if (site.shape.ofClass()) {
+      patch(site, CORE, "Cluster", "{topology: {version: %s}}".formatted(OLD));
+    } else {
+      patch(site, CONTROL_PLANE, "KubeadmControlPlane", "{version: %s}".formatted(OLD));
+    }
+    site.cluster()
+        .await(
+            "the hold",
+            () ->
+                site.api().list(CONTROL_PLANE, "KubeadmControlPlane", NAMESPACE).items().stream()
+                    .anyMatch(
+                        plane ->
+                            Conditions.message(Conditions.read(plane), "RollingOut")
+                                .contains("napshot")));
+    // No object shows when machine-svc has heard of the new version. The time is virtual.
+    await().during(Duration.ofSeconds(5)).until(() -> site.runs(Site.VERSIONS.get(0)));
+    String worker =
+        site.api()
+            .list(CORE, "Machine", NAMESPACE, "cluster.x-k8s.io/deployment-name")
+            .items()
+            .get(0)
+            .at("/metadata/name")
+            .asText();
+    site.api().delete(CORE, "Machine", NAMESPACE, worker);
+    site.cluster().await("a new worker during the hold", () -> site.runs(Site.VERSIONS.get(0)));
+
+    site.upgrades++;
+    site.declare();
+    schedule(site, "main");
+    site.cluster().await("the first upgrade", () -> site.runs(OLD));
+  }
+
+  private static void repeatUndo(Site site) {
+    assertThat(clusterctl(site, 0, "upgrade undo shop --yes"))
+        .contains("runs " + OLD, "--snapshot");
+    List<String> restores = site.api().names(OPERATIONS, "EtcdRestore", NAMESPACE);
+    assertThat(restores).hasSize(1);
+
+    site.api().delete(OPERATIONS, "EtcdRestore", NAMESPACE, restores.get(0));
+    await().until(() -> site.find("EtcdRestore", restores.get(0)).isEmpty());
+    String refusal = clusterctl(site, 1, "upgrade undo shop --yes");
+    assertThat(refusal).contains("Nothing has changed");
+    assertThat(site.runs(OLD)).isTrue();
+
+    String option = refusal.substring(refusal.indexOf("--snapshot")).strip();
+    assertThat(clusterctl(site, 0, "upgrade undo shop --dry-run " + option))
+        .contains("goes back to " + Site.VERSIONS.get(0));
+  }
+
+  private static void schedule(Site site, String store) {
+    site.apply(
+        OPERATIONS,
+        "EtcdSnapshotSchedule",
+        "daily",
+        "{clusterSelector: {}, storeName: %s, every: 24h}".formatted(store));
+  }
+
+  private static void patch(Site site, String apiVersion, String kind, String spec) {
+    String name = site.api().names(apiVersion, kind, NAMESPACE).get(0);
+    site.api().patch(apiVersion, kind, NAMESPACE, name, yaml("spec: " + spec));
   }
 
   private static void write(ApiClient workload, String name) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.OperationObjects;
+import io.clusterapi.clusterctl.clusterupgrade.EarlierUndos;
 import io.clusterapi.clusterctl.clusterupgrade.UndoPlan;
 import io.clusterapi.clusterctl.clusterupgrade.UndoRun;
 import io.clusterapi.clusterctl.clusterupgrade.UpgradeFacts;
@@ -86,10 +87,11 @@ public final class UndoUpgrade implements Runnable {
   public void run() {
     ApiClient api = management.connect(terminal);
     OperationClient client = new OperationClient(api, management.namespace(api), name);
-    Optional<ObjectNode> running = findRunning(client);
-    String chosen =
-        running.map(found -> found.at("/spec/snapshotName").asText()).orElse(snapshotName);
     UpgradeFacts facts = readFacts(client);
+    EarlierUndos earlier = new EarlierUndos(facts, client.list(RESTORE));
+    Optional<ObjectNode> resumed = earlier.findResumable(snapshotName);
+    String chosen =
+        resumed.map(found -> found.at("/spec/snapshotName").asText()).orElse(snapshotName);
     UndoPlan plan =
         new UndoPlan(
             facts,
@@ -100,27 +102,26 @@ public final class UndoUpgrade implements Runnable {
                             ? !OperationObjects.isTakenByRestore(one)
                             : chosen.equals(MovingObjects.name(one)))
                 .toList(),
-            running.isPresent(),
+            resumed.isPresent(),
             images);
-    show(plan, client);
+    if (chosen == null) {
+      earlier.refuseSecondStep(plan);
+    }
+    if (resumed.isPresent() && !OperationObjects.isRunningRestore(resumed.get())) {
+      terminal
+          .out()
+          .printf(
+              "Cluster %s/%s has already gone back to the snapshot %s. To go back further, add --snapshot.%n",
+              client.namespace(), name, chosen);
+    } else {
+      show(plan, client);
+    }
     if (dryRun) {
       terminal.out().println("This was a dry run: nothing has changed.");
       return;
     }
-    String restore = running.map(MovingObjects::name).orElseGet(() -> order(plan, facts, client));
+    String restore = resumed.map(MovingObjects::name).orElseGet(() -> order(plan, facts, client));
     carryOut(plan, restore, client);
-  }
-
-  /** The restore of an earlier call that was interrupted. */
-  private Optional<ObjectNode> findRunning(OperationClient client) {
-    return client.list(RESTORE).stream()
-        .filter(OperationObjects::isRunningRestore)
-        .filter(restore -> restore.path("spec").has("version"))
-        .filter(
-            restore ->
-                snapshotName == null
-                    || snapshotName.equals(restore.at("/spec/snapshotName").asText()))
-        .findFirst();
   }
 
   private UpgradeFacts readFacts(OperationClient client) {
