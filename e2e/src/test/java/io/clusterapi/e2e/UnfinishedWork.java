@@ -112,12 +112,16 @@ final class UnfinishedWork {
             folder.resolve("demo.kubeconfig"), readSecret("demo-kubeconfig", "value"));
     assertThat(ApiClient.of(kubeconfig).delete("v1", "ConfigMap", NAMESPACE, "precious")).isTrue();
 
-    store.clusterctl(
-        0,
-        "snapshot restore demo --snapshot stored --yes --timeout "
-            + Settings.patience().toSeconds());
+    String younger = store.findNewMachines(api).get(0);
+    String report =
+        store.clusterctl(
+            0,
+            "snapshot restore demo --snapshot stored --yes --timeout "
+                + Settings.patience().toSeconds());
 
     assertThat(ApiClient.of(kubeconfig).get("v1", "ConfigMap", NAMESPACE, "precious")).isPresent();
+    assertThat(report).contains("lacks the Nodes", younger);
+    api.delete(CORE, "Machine", NAMESPACE, younger);
   }
 
   /** The seed chooses between finishing and undoing. */
