@@ -112,7 +112,7 @@ public final class UpgradeCheckController implements Controller<UpgradeCheck> {
           new Note(ClusterReason.PreflightRunning, "checking " + subject));
     }
     // A hold keeps its reason while it is checked again.
-    if (!Preflight.isRepeated(check, cluster) || !Progress.of(status).isStalled()) {
+    if (!UpgradeCheckGate.isRepeated(check, cluster) || !Progress.of(status).isStalled()) {
       show(
           scope,
           Progress.reconciling(ClusterReason.PreflightRunning.name(), "checking " + subject));
@@ -125,7 +125,7 @@ public final class UpgradeCheckController implements Controller<UpgradeCheck> {
    * of one namespace cannot take all places.
    */
   private static String laneOf(UpgradeCheck check, Cluster cluster) {
-    boolean automatic = check.getMetadata().getName().equals(Preflight.nameFor(cluster));
+    boolean automatic = check.getMetadata().getName().equals(UpgradeCheckGate.nameFor(cluster));
     return PreflightRequest.OPERATION
         + ":"
         + (automatic
@@ -140,13 +140,13 @@ public final class UpgradeCheckController implements Controller<UpgradeCheck> {
     UpgradeCheckSpec spec = scope.object().getSpec();
     // A user's check must agree with the automatic one on the APIs that are given up.
     Map<String, RemovedApis.Count> counts = new TreeMap<>(scope.memory().counts());
-    Preflight.find(cluster, snapshot)
+    UpgradeCheckGate.find(cluster, snapshot)
         .flatMap(automatic -> snapshot.memory(automatic, Memory.class))
         .ifPresent(memory -> memory.counts().forEach(counts::putIfAbsent));
     return new PreflightRequest(
         spec,
         summary.controlPlane().map(ControlPlaneObserved::getVersion).orElse(""),
-        spec.version == null ? Preflight.declaredVersion(cluster, summary) : spec.version,
+        spec.version == null ? UpgradeCheckGate.declaredVersion(cluster, summary) : spec.version,
         cluster.getStatus() != null
             && Conditions.isTrue(cluster.getStatus().conditions, "ControlPlaneInitialized"),
         summary.controlPlaneDesired().map(ControlPlaneDesired::getBindPort).orElse(DEFAULT_PORT),

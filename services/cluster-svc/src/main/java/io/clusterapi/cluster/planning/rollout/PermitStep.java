@@ -1,6 +1,6 @@
 package io.clusterapi.cluster.planning.rollout;
 
-import io.clusterapi.cluster.planning.preflight.Preflight;
+import io.clusterapi.cluster.planning.preflight.UpgradeCheckGate;
 import io.clusterapi.cluster.planning.state.ClusterReason;
 import io.clusterapi.cluster.planning.topology.TopologyStep;
 import io.clusterapi.events.ControlPlaneDesired;
@@ -270,7 +270,7 @@ final class PermitStep {
   }
 
   private Optional<RolloutWait> check() {
-    Preflight.Verdict verdict = Preflight.ask(cluster, member.change, snapshot, plan);
+    UpgradeCheckGate.Verdict verdict = UpgradeCheckGate.ask(cluster, member.change, snapshot, plan);
     if (verdict.allows()) {
       return Optional.empty();
     }
@@ -284,7 +284,7 @@ final class PermitStep {
 
   /** A blocked Cluster has no place. It asks for one again when the finding is gone. */
   private Optional<RolloutWait> checkAgain() {
-    Preflight.Verdict verdict = Preflight.ask(cluster, member.change, snapshot, plan);
+    UpgradeCheckGate.Verdict verdict = UpgradeCheckGate.ask(cluster, member.change, snapshot, plan);
     if (verdict.allows()) {
       endTurn(Phase.Held);
       return waitForPermit();
@@ -292,7 +292,7 @@ final class PermitStep {
     return showFinding(verdict);
   }
 
-  private Optional<RolloutWait> showFinding(Preflight.Verdict verdict) {
+  private Optional<RolloutWait> showFinding(UpgradeCheckGate.Verdict verdict) {
     if (verdict.reason() == ClusterReason.PreflightFailed) {
       member.message = "waits for a remedy: " + FleetCluster.shorten(verdict.message());
     }

@@ -1,6 +1,6 @@
 package io.clusterapi.cluster.planning.rollout;
 
-import io.clusterapi.cluster.planning.preflight.Preflight;
+import io.clusterapi.cluster.planning.preflight.UpgradeCheckGate;
 import io.clusterapi.cluster.planning.preflight.Versions;
 import io.clusterapi.cluster.planning.state.ClusterSummary;
 import io.clusterapi.cluster.planning.state.Clusters;
@@ -42,7 +42,7 @@ public final class UpgradeWarnings implements ClusterPlanner {
             cluster ->
                 findUpgrade(cluster, snapshot)
                     .filter(upgrade -> mayWarn(cluster, snapshot))
-                    .flatMap(upgrade -> Preflight.begin(cluster, upgrade, snapshot)))
+                    .flatMap(upgrade -> UpgradeCheckGate.begin(cluster, upgrade, snapshot)))
         .stream()
         .toList();
   }
@@ -55,7 +55,7 @@ public final class UpgradeWarnings implements ClusterPlanner {
   /** A name for the upgrade that is due or under way. */
   private static Optional<String> findUpgrade(Cluster cluster, ClusterSnapshot snapshot) {
     ClusterSummary summary = ClusterSummary.of(cluster, snapshot);
-    String declared = Preflight.declaredVersion(cluster, summary);
+    String declared = UpgradeCheckGate.declaredVersion(cluster, summary);
     if (summary.controlPlane().filter(plane -> isBehind(plane, declared)).isPresent()) {
       return Optional.of(declared);
     }

@@ -49,7 +49,7 @@ class PreflightTest {
   void aFindingHoldsUntilALaterRunLacksIt() {
     assertThat(ask("a").reason()).isEqualTo(ClusterReason.PreflightRunning);
     finish(CLOSED);
-    Preflight.Verdict held = ask("a");
+    UpgradeCheckGate.Verdict held = ask("a");
     assertThat(held.message()).isEqualTo("budgets: PodDisruptionBudget a/b: Closed. Open it");
     assertThat(runs()).isEmpty();
 
@@ -63,12 +63,12 @@ class PreflightTest {
   void aResultCountsOnlyForItsChangeAndForFiveMinutes() {
     ask("a");
     finish(OPEN);
-    assertThat(List.of(ask("b"), ask("b"), ask("c"))).noneMatch(Preflight.Verdict::allows);
+    assertThat(List.of(ask("b"), ask("b"), ask("c"))).noneMatch(UpgradeCheckGate.Verdict::allows);
     finish(OPEN);
     assertThat(ask("c").allows()).isTrue();
 
-    world.cluster.advance(Preflight.VALID_FOR);
-    assertThat(List.of(ask("c"), ask("c"))).noneMatch(Preflight.Verdict::allows);
+    world.cluster.advance(UpgradeCheckGate.VALID_FOR);
+    assertThat(List.of(ask("c"), ask("c"))).noneMatch(UpgradeCheckGate.Verdict::allows);
     assertThat(runs()).hasSize(1);
   }
 
@@ -159,9 +159,10 @@ class PreflightTest {
     reconcile();
   }
 
-  private Preflight.Verdict ask(String change) {
+  private UpgradeCheckGate.Verdict ask(String change) {
     ResourcePlan.Builder<Cluster> plan = ResourcePlan.of(world.cluster());
-    Preflight.Verdict verdict = Preflight.ask(world.cluster(), change, world.cluster, plan);
+    UpgradeCheckGate.Verdict verdict =
+        UpgradeCheckGate.ask(world.cluster(), change, world.cluster, plan);
     wake = plan.build().wakeAt();
     world.cluster.apply(plan.build().effects().toArray(Effect[]::new));
     reconcile();

@@ -7,7 +7,7 @@ import io.clusterapi.controlplane.planning.machines.ControlPlaneScope;
 import io.clusterapi.controlplane.planning.machines.EtcdMembers;
 import io.clusterapi.controlplane.planning.machines.LostConnection;
 import io.clusterapi.controlplane.planning.machines.MachineHealth;
-import io.clusterapi.controlplane.planning.machines.Preflight;
+import io.clusterapi.controlplane.planning.machines.ScalingChecks;
 import io.clusterapi.controlplane.planning.members.Defragmentation;
 import io.clusterapi.controlplane.planning.state.ControlPlaneIndexes;
 import io.clusterapi.controlplane.planning.state.ControlPlaneMachine;
@@ -205,7 +205,7 @@ final class ControlPlaneHealth {
         if (counts) {
           issue |= Conditions.FALSE.equals(condition.getStatus());
           unknown |= Conditions.UNKNOWN.equals(condition.getStatus());
-          lines.add("\n  * " + Preflight.line(condition));
+          lines.add("\n  * " + ScalingChecks.line(condition));
         }
       }
       if (!lines.isEmpty()) {

@@ -5,7 +5,7 @@ import io.clusterapi.controlplane.planning.cluster.ControlPlaneReason;
 import io.clusterapi.controlplane.planning.cluster.Metadata;
 import io.clusterapi.controlplane.planning.machines.ControlPlaneScope;
 import io.clusterapi.controlplane.planning.machines.EtcdMembers;
-import io.clusterapi.controlplane.planning.machines.Preflight;
+import io.clusterapi.controlplane.planning.machines.ScalingChecks;
 import io.clusterapi.controlplane.planning.snapshot.EtcdSnapshots;
 import io.clusterapi.controlplane.planning.snapshot.SnapshotSchedules;
 import io.clusterapi.controlplane.planning.state.ControlPlaneMemory.Pass;
@@ -104,7 +104,7 @@ public final class Defragmentation {
         && EtcdWatch.purpose(scope).equals(purpose(scope))
         && scope.replacementGate().findHold().filter(Obstacle.NoSnapshot::equals).isEmpty()
         && Remediation.marked(scope).isEmpty()
-        && Preflight.blockers(Optional.empty(), Optional.of(etcd), scope).isEmpty()
+        && ScalingChecks.blockers(Optional.empty(), Optional.of(etcd), scope).isEmpty()
         && scope.snapshot().all(EtcdSnapshot.class).stream()
             .filter(taken -> !EtcdSnapshots.hasEnded(taken))
             .allMatch(taken -> scope.snapshot().operations(Metadata.uid(taken)).isEmpty());

@@ -8,7 +8,7 @@ import io.clusterapi.controlplane.planning.cluster.MachineConfigs;
 import io.clusterapi.controlplane.planning.cluster.Metadata;
 import io.clusterapi.controlplane.planning.cluster.Requests;
 import io.clusterapi.controlplane.planning.machines.ControlPlaneScope;
-import io.clusterapi.controlplane.planning.machines.Preflight;
+import io.clusterapi.controlplane.planning.machines.ScalingChecks;
 import io.clusterapi.controlplane.planning.machines.UpToDate;
 import io.clusterapi.controlplane.planning.state.ControlPlaneMachine;
 import io.clusterapi.controlplane.planning.state.EtcdObservation;
@@ -81,7 +81,7 @@ public final class InPlaceUpdates {
                 known ->
                     EtcdQuorum.blocksRemoving(known, scope.healthyEtcdNodes(), machine.nodeName()))
             .isPresent()
-        || !Preflight.blockers(Optional.empty(), etcd, scope).isEmpty()) {
+        || !ScalingChecks.blockers(Optional.empty(), etcd, scope).isEmpty()) {
       return false;
     }
     Operation question = question(machine, scope);

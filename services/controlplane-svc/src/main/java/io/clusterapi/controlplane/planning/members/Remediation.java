@@ -7,8 +7,8 @@ import io.clusterapi.controlplane.planning.machines.ControlPlaneScope;
 import io.clusterapi.controlplane.planning.machines.EtcdMembers;
 import io.clusterapi.controlplane.planning.machines.MachineHealth;
 import io.clusterapi.controlplane.planning.machines.MachineRequests;
-import io.clusterapi.controlplane.planning.machines.Preflight;
 import io.clusterapi.controlplane.planning.machines.RemediationData;
+import io.clusterapi.controlplane.planning.machines.ScalingChecks;
 import io.clusterapi.controlplane.planning.machines.UpToDate;
 import io.clusterapi.controlplane.planning.state.ControlPlaneMachine;
 import io.clusterapi.controlplane.planning.state.EtcdObservation;
@@ -218,7 +218,7 @@ public final class Remediation {
                   + inProgress(scope).map(RemediationData::machine).orElse("")
                   + " was made"));
     }
-    return Preflight.findPendingVersion(scope)
+    return ScalingChecks.findPendingVersion(scope)
         .map(version -> Objection.deferred("Waiting for the topology's upgrade to " + version))
         .or(() -> retryObjection(machine, scope))
         .or(() -> scope.initialized() ? stabilityObjection(scope) : Optional.empty());

@@ -12,8 +12,8 @@ import io.clusterapi.controlplane.planning.machines.ControlPlaneScope;
 import io.clusterapi.controlplane.planning.machines.FailureDomains;
 import io.clusterapi.controlplane.planning.machines.HeldMachines;
 import io.clusterapi.controlplane.planning.machines.MachineRequests;
-import io.clusterapi.controlplane.planning.machines.Preflight;
 import io.clusterapi.controlplane.planning.machines.RemediationData;
+import io.clusterapi.controlplane.planning.machines.ScalingChecks;
 import io.clusterapi.controlplane.planning.machines.UpToDate;
 import io.clusterapi.controlplane.planning.state.ControlPlaneMachine;
 import io.clusterapi.controlplane.planning.state.EtcdObservation;
@@ -87,7 +87,7 @@ public final class Scaling {
     }
     if (!up && held(scope) > 0) {
       // The replacement exists. No other Machine may go before it has joined.
-      Preflight.blockers(Optional.empty(), Optional.ofNullable(scope.memory().etcd()), scope)
+      ScalingChecks.blockers(Optional.empty(), Optional.ofNullable(scope.memory().etcd()), scope)
           .forEach(scope::block);
       return;
     }
@@ -107,9 +107,9 @@ public final class Scaling {
         scope.stackedEtcd() ? EtcdWatch.current(scope, purpose(scope)) : Optional.empty();
     Optional<ControlPlaneMachine> victim =
         up ? Optional.empty() : Optional.of(chooseVictim(scope.machines(), scope));
-    List<String> blockers = Preflight.blockers(victim, etcd, scope);
+    List<String> blockers = ScalingChecks.blockers(victim, etcd, scope);
     if (!blockers.isEmpty() && up && RemediationData.isInProgress(scope)) {
-      blockers = Preflight.blockersOfReplacement(etcd, scope);
+      blockers = ScalingChecks.blockersOfReplacement(etcd, scope);
     }
     if (!blockers.isEmpty()) {
       blockers.forEach(scope::block);

@@ -13,10 +13,10 @@ import java.util.Optional;
  * The checks before a control plane grows or shrinks: it changes one Machine at a time, and only
  * while it is healthy.
  */
-public final class Preflight {
+public final class ScalingChecks {
   private static final String NO_MEMBERS = "waiting for the list of etcd members";
 
-  private Preflight() {}
+  private ScalingChecks() {}
 
   /**
    * The reasons why the change must wait, as lines for the user; empty if it may begin.

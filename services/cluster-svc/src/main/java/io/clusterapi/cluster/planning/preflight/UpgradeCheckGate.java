@@ -23,7 +23,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /** Runs the automatic pre-flight of a Cluster, in one UpgradeCheck that the Cluster owns. */
-public final class Preflight {
+public final class UpgradeCheckGate {
   /** An older result gives no permit, and a hold is checked again at least so often. */
   static final Duration VALID_FOR = Duration.ofMinutes(5);
 
@@ -40,7 +40,7 @@ public final class Preflight {
     }
   }
 
-  private Preflight() {}
+  private UpgradeCheckGate() {}
 
   /**
    * The verdict on a pending change. Ask in each plan while nothing else holds the change: the
