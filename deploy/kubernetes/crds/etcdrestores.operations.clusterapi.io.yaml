@@ -76,6 +76,9 @@ spec:
                   maxLength: 253
                   minLength: 1
                   type: string
+                useDeclaredSpec:
+                  description: "Boots the control plane's declared spec, and follows its edits. Default: the spec that last gave a working Machine. Only this field can be changed later."
+                  type: boolean
                 version:
                   description: "The Kubernetes version to boot. The restore waits until the control plane's spec has it, and then boots that spec in spite of any hold."
                   maxLength: 256

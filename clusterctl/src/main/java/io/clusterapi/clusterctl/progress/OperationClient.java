@@ -62,6 +62,14 @@ public record OperationClient(ApiClient api, String namespace, String cluster) {
     }
   }
 
+  /** Sets fields of an object's spec. */
+  public void edit(String kind, String name, ObjectNode fields) {
+    ObjectNode patch = fields.objectNode().set("spec", fields);
+    if (api.patch(OperationObjects.API_VERSION, kind, namespace, name, patch).isEmpty()) {
+      throw new Failure("%s %s/%s was deleted.".formatted(kind, namespace, name), "");
+    }
+  }
+
   /**
    * Returns an object once it is ready.
    *

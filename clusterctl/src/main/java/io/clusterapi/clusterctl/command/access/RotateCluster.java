@@ -114,14 +114,7 @@ final class RotateCluster implements Runnable {
           MovingObjects.key(running) + " has not ended, and its targets cannot change.",
           "Leave out --targets and --replacement to go on with it, or end it with --to undo.");
     }
-    client
-        .api()
-        .patch(
-            OperationObjects.API_VERSION,
-            KIND,
-            client.namespace(),
-            name,
-            spec.objectNode().set("spec", spec));
+    client.edit(KIND, name, spec);
     terminal.out().println(MovingObjects.key(running) + " goes on.");
     return name;
   }

@@ -28,6 +28,8 @@ import picocli.CommandLine.Option;
         "Replaces a cluster's control plane with one that starts from a snapshot. Newer data is lost.")
 final class RestoreSnapshot implements Runnable {
   private static final String KIND = "EtcdRestore";
+  private static final String BOOTS_DECLARED =
+      "  The new Machine boots the declared spec, even if that spec has never worked.";
 
   private final Terminal terminal;
 
@@ -44,6 +46,12 @@ final class RestoreSnapshot implements Runnable {
       names = "--take-over",
       description = "Replaces a running restore, once the new one has passed its checks.")
   private boolean takeOver;
+
+  @Option(
+      names = "--declared-spec",
+      description =
+          "Boots the control plane's declared spec, also in a running restore. Default: the spec that last gave a working Machine.")
+  private boolean declaredSpec;
 
   @Option(
       names = "--waive",
@@ -70,13 +78,15 @@ final class RestoreSnapshot implements Runnable {
             .filter(OperationObjects::isRunningRestore)
             .max(OperationObjects.OLDEST_FIRST);
     String name =
-        running.isPresent() && !takeOver ? follow(running.get()) : begin(client, cluster, running);
+        running.isPresent() && !takeOver
+            ? follow(client, running.get())
+            : begin(client, cluster, running);
     options
         .await(terminal, client, KIND, name)
         .ifPresent(done -> terminal.out().println(OperationObjects.describe(done)));
   }
 
-  private String follow(ObjectNode running) {
+  private String follow(OperationClient client, ObjectNode running) {
     String from = running.at("/spec/snapshotName").asText();
     String state =
         "%s is running, from the snapshot %s.".formatted(MovingObjects.key(running), from);
@@ -87,6 +97,11 @@ final class RestoreSnapshot implements Runnable {
           state, "Add --take-over to replace it, or omit --snapshot and --waive to follow it.");
     }
     terminal.out().println(state + " If it is stuck, add --take-over.");
+    if (declaredSpec) {
+      client.edit(
+          KIND, MovingObjects.name(running), running.objectNode().put("useDeclaredSpec", true));
+      terminal.out().println(BOOTS_DECLARED);
+    }
     return MovingObjects.name(running);
   }
 
@@ -103,6 +118,9 @@ final class RestoreSnapshot implements Runnable {
         "  All that etcd stored after %s (%s ago) is lost.%n",
         taken, Ages.of(Duration.between(taken, terminal.clock().instant())));
     out.println("  If etcd still answers, a last snapshot saves its present state.");
+    if (declaredSpec) {
+      out.println(BOOTS_DECLARED);
+    }
     consent.explain(out);
     if (!yes
         && !(terminal.interactive()
@@ -118,6 +136,9 @@ final class RestoreSnapshot implements Runnable {
             .put("clusterUID", MovingObjects.uid(cluster))
             .put("snapshotName", MovingObjects.name(snapshot))
             .put("destroyControlPlane", true);
+    if (declaredSpec) {
+      spec.put("useDeclaredSpec", true);
+    }
     consent.addTo(spec);
     waived.stream().distinct().forEach(check -> spec.withArrayProperty("waive").add(check));
     client.create(KIND, name, spec);

@@ -240,6 +240,21 @@ class SnapshotCommandsTest extends CommandTest {
     assertThat(out.toString()).contains("\"protected\" : true", "2026-01-01T09:00:00Z");
   }
 
+  @Test
+  void aNewAndARunningRestoreTakeTheDeclaredSpecOnRequest() {
+    putSnapshots();
+    String[] command = "snapshot restore web --yes --wait=false --declared-spec".split(" ");
+    assertThat(run(command)).isZero();
+    ObjectNode restore = server.object(NEW_RESTORE).deepCopy();
+    assertThat(restore.withObject("/spec").remove("useDeclaredSpec").asBoolean()).isTrue();
+    restore.withObject("/metadata/labels").put(Groups.CLUSTER_NAME_LABEL, "web");
+    server.put(restore);
+
+    assertThat(run(command)).as(err.toString()).isZero();
+
+    assertThat(server.object(NEW_RESTORE).at("/spec/useDeclaredSpec").asBoolean()).isTrue();
+  }
+
   private int restoreAndType(String answer) {
     Terminal plain = terminal(folder);
     InputStream typed = new ByteArrayInputStream(answer.getBytes(StandardCharsets.UTF_8));

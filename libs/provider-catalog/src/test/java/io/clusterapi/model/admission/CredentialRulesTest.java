@@ -115,6 +115,19 @@ class CredentialRulesTest {
         .isEqualTo(grant);
   }
 
+  @Test
+  void onlyTheSpecThatARestoreBootsCanChange() {
+    String spec = "clusterName: a, clusterUID: u1, snapshotName: s, destroyControlPlane: true";
+    ObjectNode stored = admit(EtcdRestore.class, spec, null);
+
+    ObjectNode edited = admit(EtcdRestore.class, spec + ", useDeclaredSpec: true", stored);
+
+    assertThat(edited.at("/spec/useDeclaredSpec").asBoolean()).isTrue();
+    assertThat(admit(EtcdRestore.class, spec, edited).path("spec")).isEqualTo(stored.path("spec"));
+    assertThatThrownBy(() -> admit(EtcdRestore.class, spec + ", allowRetiredKeys: true", stored))
+        .hasMessageContainingAll("spec.allowRetiredKeys", "cannot be changed");
+  }
+
   private static ObjectNode admit(
       Class<? extends HasMetadata> type, String spec, ObjectNode stored) {
     Kind kind = Kinds.of(type);

@@ -127,7 +127,8 @@ public record Features(List<Feature> all) {
               Feature.field(3, "EtcdRestore", "spec.allowRetiredKeys"),
               Feature.field(3, "EtcdRestore", "spec.originalClusterUID"),
               Feature.field(3, "EtcdRestore", "spec.originalEndpoint"),
-              Feature.field(3, "EtcdRestore", "spec.version")));
+              Feature.field(3, "EtcdRestore", "spec.version"),
+              Feature.field(4, "EtcdRestore", "spec.useDeclaredSpec")));
 
   public Features {
     all = List.copyOf(all);

@@ -7,7 +7,7 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import java.util.List;
 
-/** Which Cluster goes back to which snapshot. It cannot be changed. */
+/** Which Cluster goes back to which snapshot. Only {@link #useDeclaredSpec} can be changed. */
 public class EtcdRestoreSpec {
   /** The check of the machine template, the image and the credentials. */
   public static final String CLOUD = "cloud";
@@ -35,6 +35,10 @@ public class EtcdRestoreSpec {
       "The Kubernetes version to boot. The restore waits until the control plane's spec has it, and then boots that spec in spite of any hold.")
   @Size(min = 1, max = 256)
   public String version;
+
+  @JsonPropertyDescription(
+      "Boots the control plane's declared spec, and follows its edits. Default: the spec that last gave a working Machine. Only this field can be changed later.")
+  public Boolean useDeclaredSpec;
 
   @JsonPropertyDescription(
       "Must be true: all control-plane Machines are deleted, and data newer than the snapshot is lost.")

@@ -7,7 +7,6 @@ import io.clusterapi.model.admission.Rules;
 import io.clusterapi.model.admission.Trees;
 import io.clusterapi.model.operations.CredentialRotationSpec;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -22,20 +21,14 @@ public final class CredentialRotationRules implements Rules {
   public void validate(ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
     OperationFields.checkNames(object, problems, "spec.clusterName");
     OperationFields.checkSpecUnchanged(
-        fixedPart(object),
-        existing.map(CredentialRotationRules::fixedPart),
+        object,
+        existing,
         "create another CredentialRotation",
-        problems);
+        problems,
+        "advanceTo",
+        "ignoreTokenSecrets");
     checkTargets(object, problems);
     existing.ifPresent(stored -> checkDirection(object, stored, problems));
-  }
-
-  private static ObjectNode fixedPart(ObjectNode object) {
-    ObjectNode part = object.objectNode();
-    if (object.path("spec") instanceof ObjectNode spec) {
-      part.set("spec", spec.deepCopy().remove(List.of("advanceTo", "ignoreTokenSecrets")));
-    }
-    return part;
   }
 
   private static void checkTargets(ObjectNode object, Problems problems) {

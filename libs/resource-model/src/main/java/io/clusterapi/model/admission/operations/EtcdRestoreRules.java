@@ -8,13 +8,14 @@ import io.clusterapi.model.admission.Trees;
 import io.clusterapi.model.admission.Versions;
 import java.util.Optional;
 
-/** A restore needs its confirmation, and runs as it was created. */
+/** A restore needs its confirmation, and keeps its Cluster and its snapshot. */
 public final class EtcdRestoreRules implements Rules {
   @Override
   public void validate(ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
     OperationFields.checkNames(object, problems, "spec.clusterName", "spec.snapshotName");
     Versions.check(object, "spec.version", problems);
-    OperationFields.checkSpecUnchanged(object, existing, "create another EtcdRestore", problems);
+    OperationFields.checkSpecUnchanged(
+        object, existing, "create another EtcdRestore", problems, "useDeclaredSpec");
     JsonNode confirmed = Trees.at(object, "spec.destroyControlPlane");
     if (!confirmed.asBoolean(true)) {
       problems.invalid(

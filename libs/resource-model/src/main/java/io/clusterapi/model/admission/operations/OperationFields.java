@@ -51,14 +51,19 @@ public final class OperationFields {
     }
   }
 
-  /** Refuses each changed field of the spec. */
+  /** Refuses each changed field of the spec, except the editable fields. */
   static void checkSpecUnchanged(
-      ObjectNode object, Optional<ObjectNode> existing, String advice, Problems problems) {
+      ObjectNode object,
+      Optional<ObjectNode> existing,
+      String advice,
+      Problems problems,
+      String... editable) {
     JsonNode spec = object.path("spec");
     JsonNode stored = existing.orElse(object).path("spec");
     Set<String> fields = new TreeSet<>();
     spec.fieldNames().forEachRemaining(fields::add);
     stored.fieldNames().forEachRemaining(fields::add);
+    fields.removeAll(Set.of(editable));
     for (String field : fields) {
       if (!spec.path(field).equals(stored.path(field))) {
         problems.forbidden("spec." + field, "cannot be changed: " + advice);
