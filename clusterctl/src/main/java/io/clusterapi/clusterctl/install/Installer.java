@@ -52,7 +52,7 @@ public final class Installer {
     ForeignProviders others = new ForeignProviders(host);
     List<Components> components = foreign.stream().map(others::pin).map(reader).toList();
     ForeignChecks.check(host, release, components);
-    Preflight.check(host, release);
+    HostRequirements.check(host, release);
     List<ObjectNode> secrets = credentials.missingSecrets(host, choices);
     StorageCheck.check(host, choices);
 

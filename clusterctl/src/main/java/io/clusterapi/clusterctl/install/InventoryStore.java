@@ -27,7 +27,7 @@ final class InventoryStore {
 
   /** Reads it; empty when nothing is installed. Refuses an installation by other means. */
   Optional<Inventory> find() {
-    Preflight.requireKubernetes(host);
+    HostRequirements.requireKubernetes(host);
     Optional<Inventory> found = host.get(ID).map(this::remember);
     if (found.isEmpty() && host.get(ObjectId.own("apps/v1", "Deployment", "gateway")).isPresent()) {
       throw Text.failure(

@@ -166,7 +166,7 @@ public final class Remover {
 
   /** Call it after the gateway has stopped, which would create them again. */
   private void removeStandIns() {
-    ObjectId all = Preflight.DEFINITIONS;
+    ObjectId all = HostRequirements.DEFINITIONS;
     if (host.serves(all)) {
       host.api().list(all.apiVersion(), all.kind(), "", StandIns.LABEL + "=true").items().stream()
           .filter(StandIns::isStandIn)
@@ -182,7 +182,7 @@ public final class Remover {
    * @return whether there were such leftovers
    */
   private boolean removeLeftovers(String version) {
-    Preflight.requireKubernetes(host);
+    HostRequirements.requireKubernetes(host);
     ObjectId namespace = new ObjectId("v1", "Namespace", "", Release.NAMESPACE);
     if (host.get(namespace)
         .filter(found -> !found.path("metadata").has("deletionTimestamp"))

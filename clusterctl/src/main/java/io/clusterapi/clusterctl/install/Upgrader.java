@@ -151,7 +151,7 @@ public final class Upgrader {
               .formatted(next.title()));
       return Optional.empty();
     }
-    Preflight.check(host, next);
+    HostRequirements.check(host, next);
     ReleaseChanges.between(known.settled(), next).stream().map(Text::wrapped).forEach(host.out());
     return Optional.of(next);
   }

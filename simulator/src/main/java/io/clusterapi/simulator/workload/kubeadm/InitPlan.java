@@ -39,9 +39,9 @@ public record InitPlan(
    * @throws KubeadmException when kubeadm would refuse the configuration or the machine
    */
   public static InitPlan read(Machine machine, String configPath) {
-    Preflight.check(machine, true);
+    KubeadmPreflight.check(machine, true);
     int minor = Versions.minor(machine.kubernetesVersion());
-    ConfigDocuments documents = Preflight.documents(machine, configPath, minor);
+    ConfigDocuments documents = KubeadmPreflight.documents(machine, configPath, minor);
     ObjectNode cluster =
         documents
             .find("ClusterConfiguration")
@@ -56,7 +56,7 @@ public record InitPlan(
     }
     int colon = endpoint.lastIndexOf(':');
     String host = colon < 0 ? endpoint : endpoint.substring(0, colon);
-    int port = colon < 0 ? 6443 : Preflight.port(endpoint.substring(colon + 1), endpoint);
+    int port = colon < 0 ? 6443 : KubeadmPreflight.port(endpoint.substring(colon + 1), endpoint);
     if (cluster.path("etcd").has("external")) {
       throw new KubeadmException(
           "etcd.external is set; the simulated control plane runs stacked etcd only");

@@ -33,13 +33,13 @@ public record JoinPlan(
    */
   public static JoinPlan read(Machine machine, String configPath) {
     int minor = Versions.minor(machine.kubernetesVersion());
-    ConfigDocuments documents = Preflight.documents(machine, configPath, minor);
+    ConfigDocuments documents = KubeadmPreflight.documents(machine, configPath, minor);
     ObjectNode join =
         documents
             .find("JoinConfiguration")
             .orElseThrow(() -> new KubeadmException("no JoinConfiguration found in " + configPath));
     boolean controlPlane = join.hasNonNull("controlPlane");
-    Preflight.check(machine, controlPlane);
+    KubeadmPreflight.check(machine, controlPlane);
     JsonNode discovery = join.path("discovery");
     JsonNode token = discovery.path("bootstrapToken");
     if (discovery.has("file")) {
@@ -76,7 +76,7 @@ public record JoinPlan(
         machine,
         join,
         endpoint.substring(0, colon),
-        Preflight.port(endpoint.substring(colon + 1), endpoint),
+        KubeadmPreflight.port(endpoint.substring(colon + 1), endpoint),
         node);
   }
 

@@ -3,8 +3,8 @@ package io.clusterapi.simulator.workload.kubeadm;
 import io.clusterapi.simulator.machine.Machine;
 
 /** What kubeadm looks at before it changes anything. */
-final class Preflight {
-  private Preflight() {}
+final class KubeadmPreflight {
+  private KubeadmPreflight() {}
 
   static void check(Machine machine, boolean controlPlane) {
     String manifest = "/etc/kubernetes/manifests/kube-apiserver.yaml";

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Checks that a host cluster meets the requirements, before the first change. */
-final class Preflight {
+final class HostRequirements {
   private static final int OLDEST_MINOR = 29;
   private static final Pattern MINOR = Pattern.compile("v1\\.(\\d{1,4})\\b.*");
   static final ObjectId DEFINITIONS =
@@ -21,7 +21,7 @@ final class Preflight {
           "monitoring.coreos.com",
               "Install the Prometheus Operator first, or use --monitoring=false.");
 
-  private Preflight() {}
+  private HostRequirements() {}
 
   static void requireKubernetes(Host host) {
     if (host.api().type("apps/v1", "Deployment").isEmpty()) {
