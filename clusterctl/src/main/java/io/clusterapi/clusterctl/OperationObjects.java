@@ -46,8 +46,7 @@ public final class OperationObjects {
 
   /** Whether it is an order from a file that waits for its release. */
   public static boolean isHeld(JsonNode object) {
-    return Orders.isHeld(object)
-        && Orders.stageOf(object.path("kind").asText(), object) == Orders.Stage.WAITING;
+    return Orders.isHeld(object) && Orders.canBeHeld(object.path("kind").asText(), object);
   }
 
   public static boolean isUnfinishedRotation(JsonNode object) {

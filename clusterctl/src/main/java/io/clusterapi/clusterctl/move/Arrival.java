@@ -166,7 +166,7 @@ final class Arrival {
       }
       ObjectNode order = content(source, entry);
       Orders.Stage stage = Orders.stageOf(entry.kind(), order);
-      if (stage == Orders.Stage.WAITING && (isImport() || Orders.isHeld(order))) {
+      if (Orders.canBeHeld(entry.kind(), order) && (isImport() || Orders.isHeld(order))) {
         noteHold(entry);
       } else if (stage == Orders.Stage.BEGUN && isImport()) {
         notes.add("Warning: %s has begun, and goes on.".formatted(entry.key()));

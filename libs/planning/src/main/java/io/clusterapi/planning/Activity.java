@@ -1,14 +1,12 @@
 package io.clusterapi.planning;
 
-/** The causes for which a cluster's Machines end or begin, from the highest priority down. */
+/** The causes for which a cluster's Machines end or begin. */
 public enum Activity {
   /** The Cluster is deleted. */
   Deletion,
   /** An EtcdRestore replaces the control plane. */
   Restore,
-  /** The certificates of a control-plane Machine will soon expire. */
-  Renewal,
-  /** A Machine is missing, unhealthy or one too many. */
+  /** A Machine is missing or unhealthy, or its certificates will soon expire. */
   Repair,
   /** A CredentialRotation replaces keys. */
   Rotation,

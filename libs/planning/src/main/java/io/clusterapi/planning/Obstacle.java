@@ -6,10 +6,8 @@ public enum Obstacle {
   Deleting,
   /** The Cluster, or the object that would act, is paused. */
   Paused,
-  /** A restore has passed its checks. For another restore, only a newer one counts. */
+  /** A restore has passed its checks. */
   Restoring,
-  /** Another rotation has begun and not ended. */
-  Rotating,
   /** The spec has an older minor version than the control plane runs. */
   Downgrade,
   /** A RolloutPolicy or a MaintenanceWindow has not admitted this change. */

@@ -2,8 +2,6 @@ package io.clusterapi.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterapi.planning.Arbiter.Stop;
-import io.clusterapi.planning.Arbiter.Verdict;
 import java.util.EnumSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -15,37 +13,34 @@ class ArbiterTest {
   @Test
   void everyActivityGoesWithoutAnObstacleAndNoneDuringAPause() {
     assertThat(Activity.values())
-        .allMatch(activity -> Arbiter.admits(activity, Set.of()))
-        .noneMatch(activity -> Arbiter.admits(activity, Set.of(Obstacle.Paused)))
-        .noneMatch(activity -> Arbiter.admits(activity, EnumSet.allOf(Obstacle.class)));
+        .allMatch(activity -> admits(activity, Set.of()))
+        .noneMatch(activity -> admits(activity, Set.of(Obstacle.Paused)))
+        .noneMatch(activity -> admits(activity, EnumSet.allOf(Obstacle.class)));
   }
 
   @Test
-  void onlyADeletionActsBesideARestore() {
+  void onlyADeletionOrANewerRestoreActsBesideARestore() {
     assertThat(Activity.values())
-        .filteredOn(activity -> Arbiter.admits(activity, Set.of(Obstacle.Restoring)))
-        .containsExactly(Activity.Deletion);
+        .filteredOn(activity -> admits(activity, Set.of(Obstacle.Restoring)))
+        .containsExactly(Activity.Deletion, Activity.Restore);
   }
 
   @Test
-  void restoresRenewalsAndRepairsOvertakeEveryHold() {
+  void restoresAndRepairsOvertakeEveryHold() {
     assertThat(Activity.values())
-        .filteredOn(activity -> Arbiter.admits(activity, HOLDS))
-        .containsExactly(Activity.Deletion, Activity.Restore, Activity.Renewal, Activity.Repair);
+        .filteredOn(activity -> admits(activity, HOLDS))
+        .containsExactly(Activity.Deletion, Activity.Restore, Activity.Repair);
   }
 
   @Test
   void aRotationDoesNotWaitForTheHoldsOfAnUpgrade() {
     Set<Obstacle> present = Set.of(Obstacle.NoSnapshot, Obstacle.Downgrade);
 
-    assertThat(Arbiter.admits(Activity.Rotation, present)).isTrue();
-    assertThat(Arbiter.findStop(Activity.Upgrade, present))
-        .contains(new Stop(Obstacle.Downgrade, Verdict.WAIT));
+    assertThat(admits(Activity.Rotation, present)).isTrue();
+    assertThat(Arbiter.findStop(Activity.Upgrade, present)).contains(Obstacle.Downgrade);
   }
 
-  @Test
-  void theGravestVerdictCounts() {
-    assertThat(Arbiter.findStop(Activity.Restore, Set.of(Obstacle.Paused, Obstacle.Restoring)))
-        .contains(new Stop(Obstacle.Restoring, Verdict.END));
+  private static boolean admits(Activity activity, Set<Obstacle> present) {
+    return Arbiter.findStop(activity, present).isEmpty();
   }
 }

@@ -16,6 +16,7 @@ public final class PlannerAnnotations {
           RolloutAnnotations.STATE,
           RolloutAnnotations.REPORT,
           RolloutAnnotations.HELD_AT,
+          RolloutAnnotations.HELD_BY,
           RolloutAnnotations.ROTATION,
           RolloutAnnotations.ROTATION_AT_WORK,
           StageMember.ANNOTATION,

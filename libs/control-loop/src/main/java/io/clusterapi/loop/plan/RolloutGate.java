@@ -10,7 +10,6 @@ import io.clusterapi.model.rollout.RolloutReport.State;
 import io.clusterapi.model.rollout.RolloutWait;
 import io.clusterapi.planning.Activity;
 import io.clusterapi.planning.Arbiter;
-import io.clusterapi.planning.Permit;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
@@ -25,11 +24,17 @@ import java.util.stream.Stream;
  * CredentialRotation.
  */
 public final class RolloutGate {
-  /** The gate of a Cluster without policy and window. */
-  public static final RolloutGate OPEN = new RolloutGate(null, null, true);
+  private final Obstacles obstacles;
 
+  /** Null for a Cluster without policy and window, as is the report. */
   private final ClusterRollout cluster;
+
   private final RolloutReport report;
+
+  /** Null if no edit outdates a Machine, or if nothing could stop it. */
+  private final Activity edit;
+
+  private final boolean rotationDue;
   private final boolean admitted;
 
   /** How far an owner's Machines are from its spec. */
@@ -85,10 +90,22 @@ public final class RolloutGate {
    */
   public record Rotated(int machines, boolean halfway) {}
 
-  private RolloutGate(ClusterRollout cluster, RolloutReport report, boolean admitted) {
-    this.cluster = cluster;
-    this.report = report;
-    this.admitted = admitted;
+  private RolloutGate(
+      HasMetadata owner, Obstacles obstacles, ClusterSnapshot snapshot, Supplier<Facts> source) {
+    boolean stays = !owner.isMarkedForDeletion();
+    this.obstacles = obstacles;
+    this.cluster = findState(snapshot).filter(any -> stays).orElse(null);
+    Facts facts =
+        stays && (cluster != null || !obstacles.present().isEmpty()) ? source.get() : null;
+    this.edit = facts == null ? null : classify(facts);
+    this.rotationDue = facts != null && facts.rotation() != null;
+    this.report = cluster == null ? null : decide(owner, facts, snapshot.now());
+    this.admitted =
+        edit == null
+            ? !isRotationDue() || admitsRotation()
+            : obstacles
+                .findStop(edit, report == null || hasTokens(report.target(), report.restart()))
+                .isEmpty();
   }
 
   /** Empty for a Cluster without policy and window. */
@@ -113,20 +130,36 @@ public final class RolloutGate {
   }
 
   /**
-   * @param facts is asked only if a policy or a window selects the Cluster
+   * @param facts is asked only if a policy, a window or an obstacle could stop the owner
    */
   public static RolloutGate of(HasMetadata owner, ClusterSnapshot snapshot, Supplier<Facts> facts) {
-    return findState(snapshot)
-        .filter(any -> !owner.isMarkedForDeletion())
-        .map(cluster -> decide(owner, cluster, facts.get(), snapshot.now()))
-        .orElse(OPEN);
+    return of(owner, Obstacles.of(owner, snapshot), snapshot, facts);
   }
 
-  private static RolloutGate decide(
-      HasMetadata owner, ClusterRollout cluster, Facts facts, Instant now) {
-    RolloutGate edit = decideEdit(owner, cluster, facts, now);
+  public static RolloutGate of(
+      HasMetadata owner, Obstacles obstacles, ClusterSnapshot snapshot, Supplier<Facts> facts) {
+    return new RolloutGate(owner, obstacles, snapshot, facts);
+  }
+
+  /** Workers that catch up with a held control plane bring no new version into the cluster. */
+  private Activity classify(Facts facts) {
+    if (facts.distance() == Distance.STARTING || facts.distance() == Distance.REACHED) {
+      return null;
+    }
+    return facts.version() == null || facts.version().equals(obstacles.controlPlane().heldAt())
+        ? Activity.Replacement
+        : Activity.Upgrade;
+  }
+
+  private boolean hasTokens(String target, String restart) {
+    return cluster.admitted().contains(target)
+        && (restart == null || cluster.admitted().contains(restart));
+  }
+
+  private RolloutReport decide(HasMetadata owner, Facts facts, Instant now) {
+    RolloutReport ofEdit = decideEdit(owner, facts, now);
     if (facts.rotation() == null) {
-      return edit;
+      return ofEdit;
     }
     String id = findRotation(owner).orElseThrow();
     boolean moving =
@@ -134,22 +167,14 @@ public final class RolloutGate {
             .map(last -> last.rotation() == null ? State.Held : last.rotation().state())
             .map(State::moves)
             .orElse(true);
-    Permit permit = new Permit(cluster.admitsRotation(id, now));
     State state =
         moving && facts.rotation().halfway()
             ? State.Finishing
-            : Arbiter.admits(Activity.Rotation, permit.obstacles()) ? State.Rolling : State.Held;
-    boolean onlyRotated =
-        facts.distance() == Distance.STARTING || facts.distance() == Distance.REACHED;
-    return new RolloutGate(
-        cluster,
-        edit.report.withRotation(
-            new RolloutReport.Rotation(id, state, facts.rotation().machines())),
-        onlyRotated ? state.moves() : edit.admitted);
+            : cluster.admitsRotation(id, now) ? State.Rolling : State.Held;
+    return ofEdit.withRotation(new RolloutReport.Rotation(id, state, facts.rotation().machines()));
   }
 
-  private static RolloutGate decideEdit(
-      HasMetadata owner, ClusterRollout cluster, Facts facts, Instant now) {
+  private RolloutReport decideEdit(HasMetadata owner, Facts facts, Instant now) {
     String target = facts.target();
     boolean halfway = facts.distance() == Distance.HALFWAY;
     String restart =
@@ -172,40 +197,32 @@ public final class RolloutGate {
                     halfway,
                     false));
     boolean edited = !target.equals(last.target());
-    if (!halfway && facts.distance() != Distance.OUTDATED) {
-      return new RolloutGate(cluster, settle(last, facts, cluster), true);
+    if (edit == null) {
+      return settle(last, facts, cluster);
     }
     boolean returning =
         target.equals(last.origin())
             && restart == null
             && (last.returning() || edited || last.restart() != null);
-    boolean admitted =
-        cluster.admitted().contains(target)
-            && (restart == null || cluster.admitted().contains(restart));
     boolean same = !edited && (restart == null || restart.equals(last.restart()));
 
-    Activity edit = facts.version() == null ? Activity.Replacement : Activity.Upgrade;
     State state;
     if (halfway && ((same && last.state().moves()) || (returning && last.begun()))) {
       state = State.Finishing;
     } else {
-      Permit permit = new Permit(admitted && cluster.isOpenAt(now));
-      state = Arbiter.admits(edit, permit.obstacles()) ? State.Rolling : State.Held;
+      state = hasTokens(target, restart) && cluster.isOpenAt(now) ? State.Rolling : State.Held;
     }
     boolean held = state == State.Held;
-    return new RolloutGate(
-        cluster,
-        new RolloutReport(
-            state,
-            target,
-            restart,
-            facts.machines(),
-            facts.version(),
-            held ? facts.running() : null,
-            last.origin(),
-            last.begun() || !held,
-            returning),
-        Arbiter.admits(edit, new Permit(admitted).obstacles()));
+    return new RolloutReport(
+        state,
+        target,
+        restart,
+        facts.machines(),
+        facts.version(),
+        held ? facts.running() : null,
+        last.origin(),
+        last.begun() || !held,
+        returning);
   }
 
   /**
@@ -241,7 +258,12 @@ public final class RolloutGate {
 
   /** Whether the edit is held. No Machine is then replaced or updated for it. */
   public boolean isHeld() {
-    return report != null && report.state() == State.Held;
+    return edit != null && obstacles.findStop(edit, hasPermit()).isPresent();
+  }
+
+  /** Whether policy and windows let the edit replace a Machine at this moment. */
+  public boolean hasPermit() {
+    return report == null || report.state() != State.Held;
   }
 
   /**
@@ -249,17 +271,19 @@ public final class RolloutGate {
    * #isHeld}, their successors get the spec that runs.
    */
   public boolean admitsRotation() {
-    return isRotationDue() ? report.rotation().state().moves() : !isHeld();
+    boolean permit =
+        rotationDue && report != null ? report.rotation().state().moves() : hasPermit();
+    return obstacles.findStop(Activity.Rotation, permit).isEmpty();
   }
 
   /** Whether a rotation outdates some of the owner's Machines. */
   public boolean isRotationDue() {
-    return report != null && report.rotation() != null;
+    return rotationDue;
   }
 
   /** Whether replacements are due, but neither the edit nor a rotation may begin one. */
   public boolean isStopped() {
-    return !admitsRotation() && !report.state().moves();
+    return rotationDue ? !admitsRotation() && (edit == null || isHeld()) : isHeld();
   }
 
   /** Whether new Machines may follow the spec. A held owner has this between two windows. */
@@ -279,7 +303,7 @@ public final class RolloutGate {
    *     spec no longer names
    */
   public Condition show(Condition rollingOut, Stream<String> former) {
-    Condition shown = show(rollingOut);
+    Condition shown = isStopped() ? showStop(rollingOut) : rollingOut;
     List<String> names = isHeld() && isStopped() ? former.distinct().toList() : List.of();
     if (!names.isEmpty()) {
       shown.setMessage(
@@ -291,9 +315,12 @@ public final class RolloutGate {
     return shown;
   }
 
-  /** The owner's condition RollingOut. */
-  public Condition show(Condition rollingOut) {
-    if (!isStopped()) {
+  private Condition showStop(Condition rollingOut) {
+    if (report == null
+        || report.state().moves()
+        || (rotationDue && report.rotation().state().moves())) {
+      String wait = obstacles.findWait(edit == null ? Activity.Rotation : edit).orElseThrow();
+      rollingOut.setMessage((wait + "\n" + rollingOut.getMessage()).strip());
       return rollingOut;
     }
     return Conditions.of(

@@ -1,6 +1,7 @@
 package io.clusterapi.provider.lifecycle;
 
 import io.clusterapi.events.ClusterDesired;
+import io.clusterapi.loop.plan.Obstacles;
 import io.clusterapi.model.UsedSecrets;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -69,9 +70,7 @@ public final class Marks {
 
   /** Nothing may be done, since the Cluster or the object itself is paused. */
   public static boolean paused(HasMetadata object, Optional<ClusterDesired> cluster) {
-    Map<String, String> annotations = object.getMetadata().getAnnotations();
-    return cluster.map(ClusterDesired::getPaused).orElse(false)
-        || (annotations != null && annotations.containsKey(PAUSED));
+    return Obstacles.isPaused(object, cluster);
   }
 
   public static boolean deleting(HasMetadata object) {

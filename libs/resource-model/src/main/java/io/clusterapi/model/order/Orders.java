@@ -14,7 +14,10 @@ import java.util.Set;
 
 /** Tells how far a stored {@link Order} is, and holds one that comes from a file. */
 public final class Orders {
-  /** An order with this annotation does not begin. Removing the annotation releases the order. */
+  /**
+   * An order with this annotation does not begin, and a restore does not go on. Removing the
+   * annotation releases the order.
+   */
   public static final String HELD = Groups.OPERATIONS + "/held";
 
   /** The reason in the conditions of a held order. */
@@ -75,17 +78,23 @@ public final class Orders {
   }
 
   /**
-   * Holds an object from a file, if it is an order that waits. The file cannot tell whether
+   * Holds an object from a file, if it is an order that can wait. The file cannot tell whether
    * somebody has called the order off since, or whether it has run.
    */
   public static void hold(String kind, ObjectNode object) {
     // Admission refuses annotations that are no map.
     JsonNode annotations = object.at("/metadata/annotations");
     if (isOrder(kind)
-        && stageOf(kind, object) == Stage.WAITING
+        && canBeHeld(kind, object)
         && (annotations.isObject() || annotations.isMissingNode() || annotations.isNull())) {
       object.withObject("/metadata/annotations").put(HELD, "true");
     }
+  }
+
+  /** A begun rotation has the only copy of its keys, and a begun deletion has no way back. */
+  public static boolean canBeHeld(String kind, JsonNode order) {
+    Stage stage = stageOf(kind, order);
+    return stage == Stage.WAITING || (stage == Stage.BEGUN && kind.equals("EtcdRestore"));
   }
 
   public static boolean isHeld(JsonNode object) {
@@ -94,8 +103,12 @@ public final class Orders {
 
   /** A hold never keeps an order from its own deletion. */
   public static boolean isHeld(HasMetadata object) {
+    return hasHold(object) && !object.isMarkedForDeletion();
+  }
+
+  public static boolean hasHold(HasMetadata object) {
     Map<String, String> annotations = object.getMetadata().getAnnotations();
-    return annotations != null && annotations.containsKey(HELD) && !object.isMarkedForDeletion();
+    return annotations != null && annotations.containsKey(HELD);
   }
 
   /** Whether the last plan found the order held. */

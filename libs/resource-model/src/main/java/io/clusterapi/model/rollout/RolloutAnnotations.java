@@ -31,6 +31,9 @@ public final class RolloutAnnotations {
   /** On a KubeadmControlPlane whose declared version is held for any cause: the version it runs. */
   public static final String HELD_AT = Groups.OPERATIONS + "/held-at";
 
+  /** Beside it, unless only a permit or a restore holds that version: Downgrade or NoSnapshot. */
+  public static final String HELD_BY = Groups.OPERATIONS + "/held-by";
+
   private RolloutAnnotations() {}
 
   /**

@@ -93,7 +93,7 @@ record OrderWaits(Facts facts) {
   }
 
   private static boolean isHeld(ObjectNode order) {
-    return Orders.isHeld(order) && Orders.stageOf(Facts.kind(order), order) == Orders.Stage.WAITING;
+    return Orders.isHeld(order) && Orders.canBeHeld(Facts.kind(order), order);
   }
 
   private static boolean isStalled(ObjectNode order) {

@@ -5,15 +5,18 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.ForeignKinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.rollout.ClusterRollout;
+import io.clusterapi.model.rollout.PublishedFacts;
 import io.clusterapi.model.rollout.ReplacingFields;
 import io.clusterapi.model.rollout.RolloutWait;
 import io.clusterapi.planning.Activity;
 import io.clusterapi.planning.Arbiter;
-import io.clusterapi.planning.Permit;
+import io.clusterapi.planning.Obstacle;
 import io.clusterapi.topology.extension.Hook;
 import io.clusterapi.topology.extension.HookCall;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -80,16 +83,59 @@ public final class TopologyHold {
     // The owners keep to the window on the way back too, but can then drop Machines that never
     // started.
     boolean open = !state.closed() || state.change().returning();
-    Activity edit = Activity.Replacement;
-    for (Part part : changed) {
-      if (!version(part.stored()).equals(version(part.owner()))) {
-        edit = Activity.Upgrade;
+    Set<Obstacle> present = admitted && open ? Set.of() : Set.of(Obstacle.NoPermit);
+    this.kept =
+        changed.stream()
+            .filter(part -> Arbiter.findStop(classify(part), present).isPresent())
+            .toList();
+    this.following =
+        changed.stream().filter(part -> !present.isEmpty() && !kept.contains(part)).toList();
+    this.last = last;
+  }
+
+  /**
+   * An undo needs its version in the control plane's spec. The control plane holds that spec
+   * itself.
+   */
+  private Activity classify(Part part) {
+    String version = version(part.owner());
+    if (version.equals(version(part.stored()))) {
+      return Activity.Replacement;
+    }
+    if (version.equals(factsOf(part.stored()).undoVersion())) {
+      return Activity.Restore;
+    }
+    return mustFollow(part) ? Activity.Repair : Activity.Upgrade;
+  }
+
+  private static PublishedFacts factsOf(ObjectNode owner) {
+    Map<String, String> annotations = new HashMap<>();
+    if (CurrentTopology.isControlPlane(owner)) {
+      owner
+          .at("/metadata/annotations")
+          .forEachEntry((key, value) -> annotations.put(key, value.asText()));
+    }
+    return PublishedFacts.of(annotations);
+  }
+
+  public static boolean isControlPlaneHeld(List<ObjectNode> stored) {
+    return stored.stream().anyMatch(object -> factsOf(object).heldBy() != null);
+  }
+
+  /**
+   * Workers that wait for their upgrade take no edit. Behind a held control plane, they still
+   * scale.
+   */
+  public static TopologyPlan keepScaling(
+      TopologyPlan next, TopologyPlan last, List<ObjectNode> stored) {
+    List<ObjectNode> apply = new ArrayList<>(next.apply());
+    for (Part part : findParts(last, stored)) {
+      if (isWorkers(part.owner()) && find(part.owner(), next.apply()).isEmpty()) {
+        apply.add(KeptFields.restore(part.owner(), part.stored()));
       }
     }
-    boolean goes = Arbiter.admits(edit, new Permit(admitted && open).obstacles());
-    this.kept = goes ? List.of() : changed.stream().filter(part -> !mustFollow(part)).toList();
-    this.following = goes ? List.of() : changed.stream().filter(this::mustFollow).toList();
-    this.last = last;
+    return new TopologyPlan(
+        List.copyOf(apply), next.delete(), next.upgrade(), next.waits(), next.sources());
   }
 
   /**
@@ -126,7 +172,6 @@ public final class TopologyHold {
         && isWorkers(part.owner())
         && next.upgrade().hook().isEmpty()
         && next.upgrade().controlPlane().state() == UpgradeSteps.ControlPlaneState.UP_TO_DATE
-        && !version(part.stored()).equals(version(part.owner()))
         && part.stored().at("/status/availableReplicas").asInt() < wanted;
   }
 

@@ -194,7 +194,8 @@ class ApplyTopology implements OperationHandler {
             plan -> {
               Optional<ClusterRollout> state =
                   ClusterRollout.of(cluster.getMetadata().getAnnotations());
-              if (state.isEmpty()) {
+              boolean held = TopologyHold.isControlPlaneHeld(before);
+              if (state.isEmpty() && !held) {
                 return applyAndSummarize(request, plan, before, after -> null);
               }
               Uni<TopologyPlan> last =
@@ -202,7 +203,12 @@ class ApplyTopology implements OperationHandler {
                       ? Uni.createFrom().item(plan)
                       : planning.planFinalState(cluster, clusterClass, templates, before);
               return last.chain(
-                  found -> applyHeld(request, plan, found, inputs, before, state.get()));
+                  found -> {
+                    TopologyPlan next = held ? TopologyHold.keepScaling(plan, found, before) : plan;
+                    return state.isEmpty()
+                        ? applyAndSummarize(request, next, before, after -> null)
+                        : applyHeld(request, next, found, inputs, before, state.get());
+                  });
             });
   }
 

@@ -22,6 +22,7 @@ import io.clusterapi.events.WorkersObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.Effect;
+import io.clusterapi.loop.plan.Obstacles;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.model.core.APIEndpoint;
 import io.clusterapi.model.core.Cluster;
@@ -76,7 +77,8 @@ public final class ClusterController implements Controller<Cluster> {
         snapshot.memory(cluster, ClusterMemory.class).orElse(ClusterMemory.NOTHING);
     RolloutStep rollout = new RolloutStep(cluster, snapshot, plan);
     rollout.mark();
-    if (!Clusters.isPaused(cluster)) {
+    boolean paused = Obstacles.of(cluster, snapshot).stopAll();
+    if (!paused) {
       UpdaterMark.plan(cluster, snapshot, plan);
       memory = TopologyStep.plan(cluster, snapshot, memory, plan);
     }
@@ -84,7 +86,7 @@ public final class ClusterController implements Controller<Cluster> {
     if (!deleting) {
       setFinalizer(cluster, true);
     }
-    if (Clusters.isPaused(cluster)) {
+    if (paused) {
       requestLink(cluster, summary, snapshot, plan);
       ClusterConditions.setPaused(cluster, snapshot.now());
       return plan.build();
@@ -179,7 +181,7 @@ public final class ClusterController implements Controller<Cluster> {
                                 .map(ResourceChanged::getDigest)
                                 .orElse(""),
                             summary.known(),
-                            summary.isRestoring()))));
+                            Obstacles.readControlPlane(snapshot).restore() != null))));
     WorkloadPublisher.confirmNodes(cluster, snapshot).forEach(plan::effect);
   }
 

@@ -7,8 +7,9 @@ import io.clusterapi.events.ControlPlaneObserved;
 import io.clusterapi.events.MachineDeploymentDesired;
 import io.clusterapi.events.MachinePoolDesired;
 import io.clusterapi.loop.plan.ClusterSnapshot;
-import io.clusterapi.model.operations.EtcdRestore;
+import io.clusterapi.loop.plan.Obstacles;
 import io.clusterapi.model.rollout.PendingChange;
+import io.clusterapi.model.rollout.PublishedFacts;
 import io.clusterapi.model.rollout.RolloutReport;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.topology.plan.PartRollout;
@@ -33,8 +34,8 @@ final class DueReplacements {
   private final Map<String, PartRollout> parts = new TreeMap<>();
   private final RolloutMemory memory;
 
-  /** The version that an unfinished restore names, if any. */
-  private final List<String> restoreVersions;
+  /** The older version of a restore that has passed its checks; else null. */
+  private final String undoVersion;
 
   /** By slot. */
   private final Map<String, Replacement> all;
@@ -44,11 +45,8 @@ final class DueReplacements {
 
   DueReplacements(List<PartRollout> topology, RolloutMemory memory, ClusterSnapshot snapshot) {
     this.memory = memory;
-    this.restoreVersions =
-        snapshot.views(ControlPlaneDesired.class).stream()
-            .flatMap(
-                view -> Stream.ofNullable(view.getMeta().getAnnotations().get(EtcdRestore.VERSION)))
-            .toList();
+    PublishedFacts controlPlane = Obstacles.readControlPlane(snapshot);
+    this.undoVersion = controlPlane.restore() == null ? null : controlPlane.undoVersion();
     this.all = new TreeMap<>(memory.admitted());
     topology.forEach(part -> parts.put(part.object(), part));
     Stream.of(
@@ -125,7 +123,7 @@ final class DueReplacements {
 
   /** The undo of an upgrade is a way back too. It stays one after its restore has ended. */
   private void put(String slot, Replacement due) {
-    boolean undoes = due.version() != null && restoreVersions.contains(due.version());
+    boolean undoes = due.version() != null && due.version().equals(undoVersion);
     all.merge(
         slot,
         undoes

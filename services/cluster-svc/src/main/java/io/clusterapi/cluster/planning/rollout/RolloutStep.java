@@ -17,7 +17,6 @@ import io.clusterapi.model.rollout.MaintenanceCalendar;
 import io.clusterapi.model.rollout.PendingChange;
 import io.clusterapi.model.rollout.RolloutAnnotations;
 import io.clusterapi.model.rollout.RolloutWait;
-import io.clusterapi.planning.Activity;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -195,8 +194,7 @@ public final class RolloutStep {
         rotation.isEmpty()
             || edit.filter(
                     found ->
-                        !yieldsToRotation(found)
-                            || found.returning()
+                        found.returning()
                             || (permitted && PermitStep.isReleased(found, cluster, snapshot)))
                 .isPresent();
     return editFirst
@@ -208,11 +206,6 @@ public final class RolloutStep {
             assessed,
             permitted,
             calendar);
-  }
-
-  private static boolean yieldsToRotation(PendingChange edit) {
-    Activity activity = edit.version().isEmpty() ? Activity.Replacement : Activity.Upgrade;
-    return Activity.Rotation.compareTo(activity) < 0;
   }
 
   private static boolean isPause(Optional<RolloutWait> wait) {

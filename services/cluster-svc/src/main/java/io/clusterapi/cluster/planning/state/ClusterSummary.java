@@ -10,7 +10,6 @@ import io.clusterapi.events.WorkloadObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ContractVersionedObjectReference;
-import io.clusterapi.model.operations.EtcdRestore;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -66,12 +65,6 @@ public record ClusterSummary(
             .view(WorkloadObserved.class)
             .filter(link -> link.getMeta().getUid().equals(cluster.getMetadata().getUid())),
         snapshot.now());
-  }
-
-  public boolean isRestoring() {
-    return controlPlaneDesired
-        .filter(plane -> plane.getMeta().getAnnotations().containsKey(EtcdRestore.IN_PROGRESS))
-        .isPresent();
   }
 
   /** The stored state of the link, which counts until the link is opened. */

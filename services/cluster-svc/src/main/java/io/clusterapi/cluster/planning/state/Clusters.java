@@ -1,10 +1,12 @@
 package io.clusterapi.cluster.planning.state;
 
 import io.clusterapi.events.DeletionStage;
+import io.clusterapi.loop.plan.Obstacles;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterStatus;
 import java.util.Map;
+import java.util.Optional;
 
 /** Reads whether a Cluster is paused, initialized or being deleted. */
 public final class Clusters {
@@ -21,9 +23,7 @@ public final class Clusters {
   private Clusters() {}
 
   public static boolean isPaused(Cluster cluster) {
-    return Boolean.TRUE.equals(cluster.getSpec().paused)
-        || (cluster.getMetadata().getAnnotations() != null
-            && cluster.getMetadata().getAnnotations().containsKey(PAUSED));
+    return Obstacles.isPaused(cluster, Optional.empty());
   }
 
   public static ClusterStatus.Initialization initialization(Cluster cluster) {

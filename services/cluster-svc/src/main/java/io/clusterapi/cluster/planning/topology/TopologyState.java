@@ -14,6 +14,7 @@ import io.clusterapi.events.Meta;
 import io.clusterapi.events.ResourceChanged;
 import io.clusterapi.events.WorkersObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.loop.plan.Obstacles;
 import io.clusterapi.model.ForeignKinds;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Mapper;
@@ -24,6 +25,7 @@ import io.clusterapi.model.core.ClusterClass;
 import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.core.TopologyFinalizer;
 import io.clusterapi.model.rollout.ClusterRollout;
+import io.clusterapi.model.rollout.PublishedFacts;
 import io.clusterapi.model.runtime.ExtensionConfig;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.topology.extension.ClassVariables;
@@ -228,6 +230,8 @@ public record TopologyState(
                         + new TreeMap<>(workers.getVersions())
                         + workers.getRemainingWorkers()
                         + workers.getRemainingWorkerCount()));
+    PublishedFacts facts = Obstacles.readControlPlane(snapshot);
+    Stream.of(facts.heldBy(), facts.undoVersion()).filter(Objects::nonNull).forEach(parts::add);
     return hash(parts);
   }
 

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.cluster.planning.ClusterWorld;
 import io.clusterapi.cluster.planning.state.RolloutMemory;
+import io.clusterapi.events.ControlPlaneDesired;
 import io.clusterapi.events.MachineDeploymentDesired;
 import io.clusterapi.events.Meta;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.operations.EtcdRestore;
 import io.clusterapi.model.operations.MaintenanceWindow;
 import io.clusterapi.model.rollout.ClusterRollout;
 import io.clusterapi.model.rollout.RolloutAnnotations;
@@ -17,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,6 +98,31 @@ class RolloutStepTest {
     report("b", State.Held, "b2", false);
     assertThat(plan().admitted()).containsExactly("a1");
     assertThat(plan().change().returning()).isFalse();
+  }
+
+  @Test
+  void anUndoIsAWayBackOnlyAfterItsRestoreHasPassedItsChecks() {
+    String report =
+        Mapper.valueToTree(
+                new RolloutReport(
+                    State.Held, "old", null, 3, "v1.34.0", "v1.34.1", null, false, false))
+            .toString();
+    Map<String, String> facts =
+        new HashMap<>(Map.of(RolloutAnnotations.REPORT, report, EtcdRestore.VERSION, "v1.34.0"));
+    publishControlPlane(facts);
+    assertThat(plan().admitted()).isEmpty();
+
+    facts.put(EtcdRestore.IN_PROGRESS, "undo");
+    publishControlPlane(facts);
+    assertThat(plan().admitted()).containsExactly("old");
+  }
+
+  private void publishControlPlane(Map<String, String> annotations) {
+    ControlPlaneDesired next =
+        ControlPlaneDesired.newBuilder(world.cluster.view(ControlPlaneDesired.class).orElseThrow())
+            .build();
+    next.getMeta().setAnnotations(Map.copyOf(annotations));
+    world.cluster.publish(next);
   }
 
   @Test

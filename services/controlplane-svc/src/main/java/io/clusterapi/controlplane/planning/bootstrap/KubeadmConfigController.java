@@ -33,6 +33,7 @@ import io.clusterapi.loop.plan.Controller.Gone;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.Index;
 import io.clusterapi.loop.plan.InheritedMetadata;
+import io.clusterapi.loop.plan.Obstacles;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.model.bootstrap.KubeadmConfig;
 import io.clusterapi.model.bootstrap.KubeadmConfigSpec;
@@ -177,7 +178,7 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
       config.setStatus(new KubeadmConfigStatus());
     }
     BootstrapConditions conditions = new BootstrapConditions(config, snapshot.now());
-    if (known.get().pauses(config)) {
+    if (Obstacles.of(config, snapshot).stopAll()) {
       conditions.setPaused();
       return ResourcePlan.of(config).build();
     }

@@ -8,8 +8,8 @@ import io.clusterapi.events.Endpoint;
 import io.clusterapi.events.FailureDomain;
 import io.clusterapi.events.Meta;
 import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.loop.plan.Obstacles;
 import io.clusterapi.model.order.Order;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 import java.util.Optional;
 import org.apache.avro.specific.SpecificRecord;
@@ -26,7 +26,6 @@ public record KnownCluster(
     String namespace,
     String name,
     String uid,
-    boolean paused,
     boolean deleting,
     DeletionStage stage,
     boolean infrastructureProvisioned,
@@ -65,9 +64,7 @@ public record KnownCluster(
         desired.getMeta().getNamespace(),
         desired.getMeta().getName(),
         desired.getMeta().getUid(),
-        desired.getPaused(),
-        desired.getMeta().getDeletedAt() != null
-            || observed.map(seen -> seen.getMeta().getDeletedAt() != null).orElse(false),
+        Obstacles.isDeleting(snapshot),
         observed.map(ClusterObserved::getDeletionStage).orElse(DeletionStage.NONE),
         observed.map(ClusterObserved::getInfrastructureProvisioned).orElse(false),
         observed.map(ClusterObserved::getControlPlaneInitialized).orElse(false),
@@ -90,11 +87,6 @@ public record KnownCluster(
     String host = endpoint.getHost();
     boolean bareIpv6 = host.indexOf(':') >= 0 && !host.startsWith("[");
     return (bareIpv6 ? "[" + host + "]" : host) + ":" + endpoint.getPort();
-  }
-
-  /** Whether this object or its Cluster is paused. */
-  public boolean pauses(HasMetadata object) {
-    return paused || Metadata.annotations(object).containsKey(Labels.PAUSED);
   }
 
   /** Whether the Cluster's deletion has reached the control plane. */

@@ -33,7 +33,11 @@ public final class MachineConfigs {
    * says where certificates go and whether etcd is external.
    */
   public static KubeadmConfigSpec joinSpec(KubeadmControlPlane controlPlane) {
-    KubeadmConfigSpec spec = copy(controlPlane.getSpec().kubeadmConfigSpec);
+    return joinSpec(controlPlane.getSpec().kubeadmConfigSpec);
+  }
+
+  public static KubeadmConfigSpec joinSpec(KubeadmConfigSpec declared) {
+    KubeadmConfigSpec spec = copy(declared);
     spec.initConfiguration = null;
     if (spec.joinConfiguration == null) {
       spec.joinConfiguration = new JoinConfiguration();
@@ -95,7 +99,7 @@ public final class MachineConfigs {
         && Boolean.TRUE.equals(config.getStatus().initialization.dataSecretCreated);
   }
 
-  private static KubeadmConfigSpec copy(KubeadmConfigSpec spec) {
+  public static KubeadmConfigSpec copy(KubeadmConfigSpec spec) {
     return spec == null
         ? new KubeadmConfigSpec()
         : Mapper.value(Mapper.valueToTree(spec), KubeadmConfigSpec.class);

@@ -1,7 +1,6 @@
 package io.clusterapi.controlplane.planning.controlplane;
 
 import io.clusterapi.controlplane.planning.cluster.ControlPlaneReason;
-import io.clusterapi.controlplane.planning.cluster.KnownCluster;
 import io.clusterapi.controlplane.planning.cluster.Labels;
 import io.clusterapi.controlplane.planning.cluster.Metadata;
 import io.clusterapi.events.ClusterDesired;
@@ -10,6 +9,7 @@ import io.clusterapi.loop.plan.ClusterOwner;
 import io.clusterapi.loop.plan.ClusterPlanner;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Effect;
+import io.clusterapi.loop.plan.Obstacles;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.bootstrap.KubeadmConfig;
 import io.clusterapi.model.bootstrap.KubeadmConfigTemplate;
@@ -58,9 +58,7 @@ public final class Adoption implements ClusterPlanner {
     if (snapshot
         .named(KubeadmControlPlane.class, reference.getName())
         .filter(
-            found ->
-                Metadata.owners(found).isEmpty()
-                    && KnownCluster.of(snapshot).orElseThrow().pauses(found))
+            found -> Metadata.owners(found).isEmpty() && Obstacles.of(found, snapshot).stopAll())
         .isPresent()) {
       return Optional.empty();
     }

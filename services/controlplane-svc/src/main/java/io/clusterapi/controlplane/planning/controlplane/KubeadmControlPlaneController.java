@@ -35,6 +35,7 @@ import io.clusterapi.events.WorkloadObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.Effect;
+import io.clusterapi.loop.plan.Obstacles;
 import io.clusterapi.loop.plan.PlanningScope;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.model.bootstrap.KubeadmConfig;
@@ -43,7 +44,6 @@ import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.controlplane.KubeadmControlPlaneStatus;
 import io.clusterapi.model.operations.AccessGrant;
-import io.clusterapi.model.rollout.RolloutAnnotations;
 import io.clusterapi.model.waiting.Phrases;
 import io.clusterapi.planning.Note;
 import io.clusterapi.planning.Obstacle;
@@ -106,7 +106,7 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
       Metadata.setFinalizer(controlPlane, Labels.KCP_FINALIZER, true);
     }
     KnownCluster cluster = known.get();
-    if (cluster.pauses(controlPlane)) {
+    if (Obstacles.of(controlPlane, snapshot).stopAll()) {
       return planPaused(controlPlane, cluster, snapshot);
     }
     updateInitialized(controlPlane, snapshot);
@@ -122,10 +122,10 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
     scope.remember(
         scope.memory().keepingMachines(uids).withRunning(scope.replacementGate().running()));
     scope.gate().writeReport(controlPlane);
-    Metadata.setAnnotation(
-        controlPlane,
-        RolloutAnnotations.HELD_AT,
-        scope.replacementGate().findHeldVersion().orElse(null));
+    scope
+        .replacementGate()
+        .facts(Rebuild.findUndoVersion(scope).orElse(null))
+        .write((key, value) -> Metadata.setAnnotation(controlPlane, key, value));
     UpToDate.deadlines(scope.permitted(), scope.machines())
         .filter(at -> scope.now().isBefore(at))
         .forEach(scope::wakeAt);
@@ -158,7 +158,8 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
     Certificates.State certificates = Certificates.plan(scope);
     conditions.setCertificates(certificates);
     KubeconfigUpkeep.plan(certificates.complete(), scope);
-    if (Rebuild.plan(scope)) {
+    Rebuild.plan(scope);
+    if (!scope.replacementGate().admitsRepair()) {
       return;
     }
     EtcdWatch.plan(scope);

@@ -6,7 +6,6 @@ import io.clusterapi.controlplane.planning.cluster.Metadata;
 import io.clusterapi.controlplane.planning.state.ControlPlaneMachine;
 import io.clusterapi.controlplane.planning.state.Rotations;
 import io.clusterapi.controlplane.planning.state.RunningSpec;
-import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.RolloutGate;
 import io.clusterapi.loop.plan.RolloutGate.Distance;
 import io.clusterapi.model.conditions.Conditions;
@@ -26,16 +25,6 @@ public final class ControlPlaneHold {
 
   private ControlPlaneHold() {}
 
-  static RolloutGate gate(
-      KubeadmControlPlane controlPlane,
-      List<ControlPlaneMachine> machines,
-      UpToDate declared,
-      RunningSpec running,
-      ClusterSnapshot snapshot) {
-    return RolloutGate.of(
-        controlPlane, snapshot, () -> facts(controlPlane, machines, running, declared));
-  }
-
   /** Null unless a rotation that is a change of its own outdates Machines. */
   private static RolloutGate.Rotated findRotated(
       List<ControlPlaneMachine> machines, UpToDate declared) {
@@ -48,7 +37,7 @@ public final class ControlPlaneHold {
             old < machines.size() || machines.stream().anyMatch(ControlPlaneMachine::deleting));
   }
 
-  private static RolloutGate.Facts facts(
+  static RolloutGate.Facts facts(
       KubeadmControlPlane controlPlane,
       List<ControlPlaneMachine> machines,
       RunningSpec running,
@@ -115,7 +104,7 @@ public final class ControlPlaneHold {
    * The condition RollingOut. It says so if certificates override a hold, and an event does too.
    */
   public static Condition show(Condition rollingOut, ControlPlaneScope scope) {
-    if (scope.gate() == RolloutGate.OPEN && scope.replacementGate().admitsEdit()) {
+    if (RolloutGate.findState(scope.snapshot()).isEmpty() && scope.replacementGate().admitsEdit()) {
       return rollingOut;
     }
     UpToDate certificates = scope.upToDate().only(UpToDate.EXPIRING::equals);

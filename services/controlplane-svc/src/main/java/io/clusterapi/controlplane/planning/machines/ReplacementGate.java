@@ -2,6 +2,7 @@ package io.clusterapi.controlplane.planning.machines;
 
 import io.clusterapi.controlplane.planning.cluster.ControlPlaneSpecs;
 import io.clusterapi.controlplane.planning.cluster.KnownCluster;
+import io.clusterapi.controlplane.planning.cluster.Metadata;
 import io.clusterapi.controlplane.planning.cluster.Versions;
 import io.clusterapi.controlplane.planning.state.ControlPlaneMachine;
 import io.clusterapi.controlplane.planning.state.ControlPlaneMemory;
@@ -10,20 +11,20 @@ import io.clusterapi.controlplane.planning.state.Restores;
 import io.clusterapi.controlplane.planning.state.RunningSpec;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.loop.plan.Obstacles;
 import io.clusterapi.loop.plan.RolloutGate;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.controlplane.KubeadmControlPlaneSpec;
 import io.clusterapi.model.operations.EtcdRestore;
+import io.clusterapi.model.operations.EtcdSnapshot;
+import io.clusterapi.model.rollout.PublishedFacts;
 import io.clusterapi.planning.Activity;
 import io.clusterapi.planning.Arbiter;
 import io.clusterapi.planning.Obstacle;
-import io.clusterapi.planning.Permit;
 import io.clusterapi.topology.plan.TopologyLabels;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -38,7 +39,7 @@ public final class ReplacementGate {
   private final UpToDate declared;
   private final RunningSpec running;
   private final RolloutGate gate;
-  private final Set<Obstacle> holds = EnumSet.noneOf(Obstacle.class);
+  private final Obstacles obstacles;
   private final KubeadmControlPlane permitted;
   private final UpToDate upToDate;
 
@@ -65,16 +66,25 @@ public final class ReplacementGate {
     this.running =
         RunningSpecs.observe(
             controlPlane, removing ? List.of() : machines, declared, memory.running());
-    this.gate = ControlPlaneHold.gate(controlPlane, machines, declared, running, snapshot);
-    holds.addAll(new Permit(!gate.isHeld()).obstacles());
-    if (ControlPlaneSpecs.isInitialized(controlPlane) && edit() == Activity.Upgrade) {
-      findHoldOfUpgrade(machines, lacksSnapshot, snapshot).ifPresent(holds::add);
-    }
+    String heldBy =
+        findHoldOfUpgrade(machines, lacksSnapshot, snapshot).map(Obstacle::name).orElse(null);
+    String restoring = Restores.findRunning(cluster, snapshot).map(Metadata::name).orElse(null);
+    this.obstacles =
+        Obstacles.of(
+            new PublishedFacts(restoring, null, heldBy, running.version()), snapshot, controlPlane);
+    this.gate =
+        RolloutGate.of(
+            controlPlane,
+            obstacles,
+            snapshot,
+            () -> ControlPlaneHold.facts(controlPlane, machines, running, declared));
     // A restore keeps the version that has passed its checks.
-    boolean follows = admitsEdit() && (restore.isEmpty() || edit() != Activity.Upgrade);
+    boolean follows =
+        admitsEdit()
+            || (edit() != Activity.Upgrade && restore.filter(this::followsEdits).isPresent());
     KubeadmControlPlane spec = follows ? controlPlane : running.applyTo(controlPlane);
     // A topology holds a change by leaving this spec as it is.
-    boolean held = !holds.isEmpty() || RolloutGate.isWaiting(snapshot);
+    boolean held = !admitsEdit() || RolloutGate.isWaiting(snapshot);
     this.permitted = held ? renewingInTime(spec) : spec;
     UpToDate differences =
         permitted == controlPlane
@@ -85,6 +95,9 @@ public final class ReplacementGate {
 
   private Optional<Obstacle> findHoldOfUpgrade(
       List<ControlPlaneMachine> machines, BooleanSupplier lacksSnapshot, ClusterSnapshot snapshot) {
+    if (!ControlPlaneSpecs.isInitialized(controlPlane) || edit() != Activity.Upgrade) {
+      return Optional.empty();
+    }
     String version = controlPlane.getSpec().version;
     if (Versions.of(version).getMinor() < Versions.of(running.version()).getMinor()
         && snapshot
@@ -113,18 +126,14 @@ public final class ReplacementGate {
   /** Whether a Machine may be replaced for this difference. */
   private boolean isAdmitted(String difference) {
     return switch (difference) {
-      case UpToDate.EXPIRING -> Arbiter.admits(Activity.Renewal, holds);
-      case UpToDate.ROTATED -> Arbiter.admits(Activity.Rotation, holdsOfRotation());
+      case UpToDate.EXPIRING -> admitsRepair();
+      case UpToDate.ROTATED -> gate.admitsRotation();
       default -> admitsEdit();
     };
   }
 
-  /** A rotation has a permit of its own. */
-  private Set<Obstacle> holdsOfRotation() {
-    Set<Obstacle> own = EnumSet.copyOf(holds);
-    own.remove(Obstacle.NoPermit);
-    own.addAll(new Permit(gate.admitsRotation()).obstacles());
-    return own;
+  public boolean admitsRepair() {
+    return obstacles.findStop(Activity.Repair, gate.hasPermit()).isEmpty();
   }
 
   private static KubeadmControlPlane renewingInTime(KubeadmControlPlane controlPlane) {
@@ -142,32 +151,53 @@ public final class ReplacementGate {
 
   /** Whether the declared spec may reach the Machines. */
   public boolean admitsEdit() {
-    return Arbiter.admits(edit(), holds);
+    return findHold().isEmpty();
   }
 
-  /** The version that runs, while another declared version is held. */
-  public Optional<String> findHeldVersion() {
-    return edit() == Activity.Upgrade && !admitsEdit()
-        ? Optional.of(running.version())
-        : Optional.empty();
+  /** The facts for the other planners of the cluster. */
+  public PublishedFacts facts(String undoVersion) {
+    PublishedFacts own = obstacles.controlPlane();
+    boolean held = edit() == Activity.Upgrade && !admitsEdit();
+    return new PublishedFacts(
+        own.restore(), undoVersion, own.heldBy(), held ? running.version() : null);
   }
 
   /** The first obstacle of the declared spec; empty if it is admitted. */
   public Optional<Obstacle> findHold() {
-    return Arbiter.findStop(edit(), holds).map(Arbiter.Stop::obstacle);
+    return obstacles.findStop(edit(), gate.hasPermit());
   }
 
   /**
-   * The spec that a restore will boot if it begins now. A restore is the only way to an older
-   * version, and one that names the declared version is its own permit.
+   * The spec that a restore will boot if it begins now: the running one, unless the user asks for
+   * the declared one. A declared older version is such a request, since only a restore leads there.
    */
-  public KubeadmControlPlane specToBoot(EtcdRestore restore) {
-    Set<Obstacle> others = EnumSet.copyOf(holds);
-    others.remove(Obstacle.Downgrade);
-    return controlPlane.getSpec().version.equals(restore.getSpec().version)
-            || Arbiter.admits(edit(), others)
+  public KubeadmControlPlane specToBoot(EtcdRestore restore, ClusterSnapshot snapshot) {
+    return followsEdits(restore)
+            || controlPlane.getSpec().version.equals(restore.getSpec().version)
+            || (obstacles.present().contains(Obstacle.Downgrade)
+                && gate.hasPermit()
+                && !isTooNew(restore, snapshot))
         ? controlPlane
         : running.applyTo(controlPlane);
+  }
+
+  /** A refused undo leaves its older version in the spec. That must not stop other restores. */
+  private boolean isTooNew(EtcdRestore restore, ClusterSnapshot snapshot) {
+    return snapshot
+        .named(EtcdSnapshot.class, restore.getSpec().snapshotName)
+        .map(EtcdSnapshot::getStatus)
+        .map(status -> status.kubernetesVersion)
+        .filter(
+            taken ->
+                Versions.of(taken).getMinor()
+                    > Versions.of(controlPlane.getSpec().version).getMinor())
+        .isPresent();
+  }
+
+  /** After a total loss, the new control plane has never run any spec. */
+  private boolean followsEdits(EtcdRestore restore) {
+    return Boolean.TRUE.equals(restore.getSpec().useDeclaredSpec)
+        || !ControlPlaneSpecs.isInitialized(controlPlane);
   }
 
   public RunningSpec running() {

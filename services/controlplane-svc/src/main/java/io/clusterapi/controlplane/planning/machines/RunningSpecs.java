@@ -5,7 +5,6 @@ import io.clusterapi.controlplane.planning.cluster.Versions;
 import io.clusterapi.controlplane.planning.state.ControlPlaneMachine;
 import io.clusterapi.controlplane.planning.state.RunningSpec;
 import io.clusterapi.model.Mapper;
-import io.clusterapi.model.bootstrap.JoinConfiguration;
 import io.clusterapi.model.bootstrap.KubeadmConfig;
 import io.clusterapi.model.bootstrap.KubeadmConfigSpec;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
@@ -38,29 +37,56 @@ final class RunningSpecs {
         UpToDate.template(machine)
             .map(template -> template.substring(template.indexOf('/') + 1))
             .orElse(RunningSpec.asDeclared(controlPlane).template()),
-        machine
-            .config()
-            .filter(any -> !declared.only(UpToDate.OTHER_CONFIG::equals).test(machine))
-            .map(config -> Mapper.copy(config, KubeadmConfig.class).getSpec())
-            .map(config -> Mapper.valueToTree(complete(config, controlPlane)))
-            .orElse(null));
+        Mapper.valueToTree(findConfig(machine, controlPlane, declared, stored)));
   }
 
   /**
-   * The first Machine has no joinConfiguration, and an adopted one has a used token in it. The
-   * others have no initConfiguration, which a restore needs.
+   * A Machine proves either initConfiguration or joinConfiguration. A restore needs the first,
+   * which no rollout tries. So an edit of it counts only together with a rollout that has worked.
    */
-  private static KubeadmConfigSpec complete(
-      KubeadmConfigSpec config, KubeadmControlPlane controlPlane) {
-    JoinConfiguration declared = MachineConfigs.joinSpec(controlPlane).joinConfiguration;
-    if (config.joinConfiguration == null) {
-      config.joinConfiguration = declared;
+  private static KubeadmConfigSpec findConfig(
+      ControlPlaneMachine machine,
+      KubeadmControlPlane controlPlane,
+      UpToDate declared,
+      RunningSpec stored) {
+    KubeadmConfigSpec wanted = MachineConfigs.copy(controlPlane.getSpec().kubeadmConfigSpec);
+    KubeadmConfigSpec before =
+        stored == null || stored.config() == null
+            ? wanted
+            : Mapper.value(stored.config(), KubeadmConfigSpec.class);
+    KubeadmConfigSpec own = machine.config().map(KubeadmConfig::getSpec).orElse(null);
+    if (own == null) {
+      return before;
     }
-    config.joinConfiguration.discovery = declared.discovery;
-    if (config.initConfiguration == null) {
-      config.initConfiguration = MachineConfigs.initSpec(controlPlane).initConfiguration;
+    boolean first = MachineConfigs.canInitialize(own);
+    if (declared.only(UpToDate.OTHER_CONFIG::equals).test(machine)) {
+      if (!first
+          && stored != null
+          && stored.version().equals(machine.version())
+          && differsOnlyInInit(before, wanted)) {
+        wanted.initConfiguration = before.initConfiguration;
+      }
+      return wanted;
+    }
+    KubeadmConfigSpec config = MachineConfigs.copy(own);
+    if (!first) {
+      config.initConfiguration = before.initConfiguration;
+    }
+    if (config.joinConfiguration == null) {
+      config.joinConfiguration = before.joinConfiguration;
+    } else {
+      // An adopted Machine has a used token there.
+      config.joinConfiguration.discovery =
+          MachineConfigs.joinSpec(wanted).joinConfiguration.discovery;
     }
     return config;
+  }
+
+  /** False if the earlier configuration could only join, so that a user can add the other half. */
+  private static boolean differsOnlyInInit(KubeadmConfigSpec before, KubeadmConfigSpec wanted) {
+    return MachineConfigs.canInitialize(before)
+        && UpToDate.comparable(MachineConfigs.joinSpec(before))
+            .equals(UpToDate.comparable(MachineConfigs.joinSpec(wanted)));
   }
 
   private static Optional<ControlPlaneMachine> findModel(List<ControlPlaneMachine> machines) {

@@ -181,7 +181,7 @@ public record UpToDate(Map<String, List<String>> differences) {
   }
 
   /** Leaves out dns, which the CoreDNS upgrade changes in place, as upstream does. */
-  private static ObjectNode comparable(KubeadmConfigSpec spec) {
+  static ObjectNode comparable(KubeadmConfigSpec spec) {
     ObjectNode tree = Mapper.valueToTree(spec == null ? new KubeadmConfigSpec() : spec);
     if (tree.path("clusterConfiguration") instanceof ObjectNode cluster) {
       cluster.remove("dns");

@@ -24,6 +24,7 @@ import io.clusterapi.model.operations.EtcdRestore;
 import io.clusterapi.model.operations.EtcdRestoreStatus;
 import io.clusterapi.model.operations.EtcdSnapshot;
 import io.clusterapi.model.operations.Progress;
+import io.clusterapi.model.order.Orders;
 import io.clusterapi.planning.Activity;
 import io.clusterapi.planning.Note;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -94,7 +95,18 @@ public final class EtcdRestoreController implements Controller<EtcdRestore> {
       }
     } else if (lost.isPresent()) {
       scope.end(Phase.Abandoned, lost.get());
-    } else if (scope.findStop().isPresent()) {
+    } else if (Orders.hasHold(scope.object())) {
+      scope.operations().forEach(Operation::forget);
+      scope
+          .order()
+          .findHold()
+          .ifPresentOrElse(
+              scope::report,
+              () ->
+                  scope.end(
+                      Phase.Abandoned,
+                      Progress.stalled("Cancelled", "The held EtcdRestore was deleted")));
+    } else if (!scope.obstacles().admit(Activity.Restore)) {
       scope.operations().forEach(Operation::forget);
       scope.obstacles().findWait(Activity.Restore).ifPresent(scope::reportWaiting);
     } else if (phase == Phase.RemovingMachines) {
@@ -249,7 +261,9 @@ public final class EtcdRestoreController implements Controller<EtcdRestore> {
     String act = "Waiting until Machine " + name + " serves the snapshot";
     if (!scope.run(deletion, nodesRequest(scope), act)) {
       if (isApiSilent(deletion)) {
-        scope.reportWaiting(explainSilence(machine.get(), deletion, act, scope));
+        scope.reportWaiting(
+            explainSilence(machine.get(), deletion, act, scope)
+                + NewMachineChecks.describeUnusedEdit(scope));
       }
       return;
     }

@@ -21,7 +21,7 @@ final class NewMachineChecks {
     return EtcdImages.findMissingEtcdutl(Mapper.toTree(scope.specToBoot()))
         .filter(problem -> !scope.waives(EtcdRestoreSpec.ETCDUTL))
         .map(problem -> problem + " " + Restores.describeWaiver(EtcdRestoreSpec.ETCDUTL))
-        .map(problem -> Progress.stalled("EtcdutlMissing", problem + describeHeldEdit(scope)));
+        .map(problem -> Progress.stalled("EtcdutlMissing", problem + describeUnusedEdit(scope)));
   }
 
   /**
@@ -41,17 +41,17 @@ final class NewMachineChecks {
         .forEach(Operation::forget);
     if (check.progress() == Operation.Progress.FAILED) {
       OperationState.Problem found = check.state().flatMap(OperationState::problem).orElseThrow();
-      scope.fail(Progress.stalled(found.reason(), found.message() + describeHeldEdit(scope)));
+      scope.fail(Progress.stalled(found.reason(), found.message() + describeUnusedEdit(scope)));
       return false;
     }
     return scope.run(check, question, "Asking the provider whether a new Machine can start");
   }
 
   /** A user who has followed the remedy must learn why the edit has no effect. */
-  private static String describeHeldEdit(RestoreScope scope) {
+  static String describeUnusedEdit(RestoreScope scope) {
     return RunningSpec.copyOf(scope.specToBoot()).equals(RunningSpec.copyOf(scope.controlPlane()))
         ? ""
-        : ". The control plane's edits are held, and count only if you release them, or name its"
-            + " version in the EtcdRestore's spec.version";
+        : ". A restore boots the spec that last ran. To use the control plane's later edits, add"
+            + " --declared-spec, or set the EtcdRestore's spec.useDeclaredSpec";
   }
 }

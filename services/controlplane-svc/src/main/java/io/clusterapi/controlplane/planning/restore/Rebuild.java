@@ -18,6 +18,7 @@ import io.clusterapi.controlplane.planning.state.RunningSpec;
 import io.clusterapi.loop.plan.Operation;
 import io.clusterapi.model.operations.EtcdRestore;
 import io.clusterapi.model.operations.EtcdSnapshot;
+import io.clusterapi.model.order.Orders;
 import io.clusterapi.planning.Note;
 import java.util.Objects;
 import java.util.Optional;
@@ -28,19 +29,17 @@ import org.semver4j.Semver;
 public final class Rebuild {
   private Rebuild() {}
 
-  /** Returns whether a restore holds the control plane. Then no other step may change it. */
-  public static boolean plan(ControlPlaneScope scope) {
+  public static void plan(ControlPlaneScope scope) {
     Optional<EtcdRestore> restore = Restores.findRunning(scope.cluster(), scope.snapshot());
-    annotate(EtcdRestore.IN_PROGRESS, restore.map(Metadata::name).orElse(null), scope);
-    annotate(EtcdRestore.VERSION, findUndoVersion(scope).orElse(null), scope);
     if (restore.isEmpty()) {
       int count = scope.memory().restores().size();
       annotate(EtcdRestore.COUNT, count == 0 ? null : Integer.toString(count), scope);
-      return false;
+      return;
     }
     String name = Metadata.name(restore.get());
     if (!scope.memory().restores().contains(name)) {
-      RunningSpec checked = RunningSpec.copyOf(scope.replacementGate().specToBoot(restore.get()));
+      RunningSpec checked =
+          RunningSpec.copyOf(scope.replacementGate().specToBoot(restore.get(), scope.snapshot()));
       scope.remember(scope.memory().withRunning(checked));
     }
     scope
@@ -56,6 +55,9 @@ public final class Rebuild {
         .forEach(Operation::forget);
     scope.block("waiting for EtcdRestore " + name);
 
+    if (Orders.hasHold(restore.get())) {
+      return;
+    }
     RestoreMemory progress = Restores.memory(restore.get(), scope.snapshot());
     Note because =
         Note.of(ControlPlaneReason.Restoring, "EtcdRestore %s replaces the control plane", name);
@@ -69,7 +71,6 @@ public final class Rebuild {
     } else if (progress.phase() == Phase.Booting) {
       deleteOutdatedWithoutHost(scope);
     }
-    return true;
   }
 
   /**
@@ -88,7 +89,8 @@ public final class Rebuild {
     }
   }
 
-  private static Optional<String> findUndoVersion(ControlPlaneScope scope) {
+  /** The older version that the newest unfinished restore names. */
+  public static Optional<String> findUndoVersion(ControlPlaneScope scope) {
     return EtcdSnapshots.unfinishedRestores(scope.snapshot())
         .filter(restore -> restore.getSpec().clusterUID.equals(scope.cluster().uid()))
         .max(Restores.BY_AGE)

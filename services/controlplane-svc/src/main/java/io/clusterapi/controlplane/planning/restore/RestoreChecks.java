@@ -10,12 +10,13 @@ import io.clusterapi.controlplane.planning.cluster.MachineConfigs;
 import io.clusterapi.controlplane.planning.cluster.Metadata;
 import io.clusterapi.controlplane.planning.cluster.StoredSecrets;
 import io.clusterapi.controlplane.planning.state.ControlPlaneMachine;
+import io.clusterapi.controlplane.planning.state.Restores;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.operations.EtcdRestoreSpec;
 import io.clusterapi.model.operations.Progress;
 import io.clusterapi.model.operations.Protection;
-import io.clusterapi.planning.Arbiter;
+import io.clusterapi.planning.Activity;
 import java.util.Optional;
 
 /** The reasons to refuse a restore that need no look into the store. */
@@ -36,14 +37,11 @@ final class RestoreChecks {
               + spec.clusterName
               + " has no KubeadmControlPlane, or that is being deleted");
     }
-    return scope
-        .findStop()
-        .filter(stop -> stop.verdict() == Arbiter.Verdict.END)
+    return Restores.findRunning(scope.cluster(), scope.snapshot())
+        .filter(running -> Restores.BY_AGE.compare(running, scope.object()) > 0)
         .flatMap(
-            stop ->
-                problem(
-                    "Superseded",
-                    scope.obstacles().causes().get(stop.obstacle()) + " has taken over"));
+            newer ->
+                problem("Superseded", "EtcdRestore " + Metadata.name(newer) + " has taken over"));
   }
 
   /** Why the restore must not begin. */
@@ -58,7 +56,7 @@ final class RestoreChecks {
     if (repeat.isPresent()) {
       return repeat;
     }
-    if (scope.findStop().isPresent()) {
+    if (!scope.obstacles().admit(Activity.Restore)) {
       return problem(
           "Paused",
           "The Cluster, its control plane or the EtcdRestore is paused; end the pause first");
@@ -114,7 +112,11 @@ final class RestoreChecks {
           scope.findScript());
       return Optional.empty();
     } catch (BootstrapException | PkiException e) {
-      return problem("BootstrapDataInvalid", "The new Machine could not boot: " + e.getMessage());
+      return problem(
+          "BootstrapDataInvalid",
+          "The new Machine could not boot: "
+              + e.getMessage()
+              + NewMachineChecks.describeUnusedEdit(scope));
     }
   }
 

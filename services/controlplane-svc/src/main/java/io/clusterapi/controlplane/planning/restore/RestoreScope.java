@@ -3,6 +3,7 @@ package io.clusterapi.controlplane.planning.restore;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.controlplane.bootstrap.RestoreScript;
 import io.clusterapi.controlplane.planning.cluster.KnownCluster;
+import io.clusterapi.controlplane.planning.cluster.Metadata;
 import io.clusterapi.controlplane.planning.cluster.Requests;
 import io.clusterapi.controlplane.planning.machines.ReplacementGate;
 import io.clusterapi.controlplane.planning.snapshot.EtcdSnapshots;
@@ -10,13 +11,13 @@ import io.clusterapi.controlplane.planning.snapshot.UpgradeSnapshots;
 import io.clusterapi.controlplane.planning.state.ControlPlaneMachine;
 import io.clusterapi.controlplane.planning.state.ControlPlaneMemory;
 import io.clusterapi.controlplane.planning.state.MachineAdoption;
-import io.clusterapi.controlplane.planning.state.Obstacles;
 import io.clusterapi.controlplane.planning.state.RestoreMemory;
 import io.clusterapi.controlplane.planning.state.RestoreMemory.Phase;
 import io.clusterapi.controlplane.planning.state.Restores;
 import io.clusterapi.events.MachineDesired;
 import io.clusterapi.events.WorkloadObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.loop.plan.Obstacles;
 import io.clusterapi.loop.plan.Operation;
 import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.loop.plan.PlanningScope;
@@ -26,8 +27,7 @@ import io.clusterapi.model.operations.EtcdSnapshot;
 import io.clusterapi.model.operations.Progress;
 import io.clusterapi.model.order.Order;
 import io.clusterapi.model.order.Orders;
-import io.clusterapi.planning.Activity;
-import io.clusterapi.planning.Arbiter;
+import io.clusterapi.model.rollout.PublishedFacts;
 import io.clusterapi.planning.Note;
 import java.util.List;
 import java.util.Optional;
@@ -105,17 +105,16 @@ final class RestoreScope extends PlanningScope<EtcdRestore, RestoreMemory> {
             () -> UpgradeSnapshots.isMissing(controlPlane(), cluster(), snapshot()),
             snapshot());
     return memory().phase() == Phase.Checking
-        ? replacementGate.specToBoot(object())
+        ? replacementGate.specToBoot(object(), snapshot())
         : replacementGate.permitted();
   }
 
-  /** The arbiter's answer; empty if the restore may go on. */
-  Optional<Arbiter.Stop> findStop() {
-    return obstacles().findStop(Activity.Restore);
-  }
-
   Obstacles obstacles() {
-    return Obstacles.of(object(), cluster(), controlPlane(), snapshot());
+    return Obstacles.of(
+        PublishedFacts.of(Metadata.annotations(controlPlane())),
+        snapshot(),
+        object(),
+        controlPlane());
   }
 
   List<ControlPlaneMachine> machines() {

@@ -12,15 +12,17 @@ import io.clusterapi.controlplane.planning.cluster.Labels;
 import io.clusterapi.controlplane.planning.cluster.Metadata;
 import io.clusterapi.controlplane.planning.cluster.Versions;
 import io.clusterapi.controlplane.planning.state.ControlPlaneMachine;
-import io.clusterapi.controlplane.planning.state.Obstacles;
 import io.clusterapi.controlplane.planning.state.RotationNames;
+import io.clusterapi.controlplane.planning.state.Rotations;
 import io.clusterapi.events.WorkloadObserved;
+import io.clusterapi.loop.plan.Obstacles;
 import io.clusterapi.model.bootstrap.ClusterConfiguration;
 import io.clusterapi.model.controlplane.KubeadmControlPlaneStatus;
 import io.clusterapi.model.operations.CredentialRotationSpec;
 import io.clusterapi.model.operations.Progress;
 import io.clusterapi.model.order.Order;
 import io.clusterapi.model.order.Order.Objection;
+import io.clusterapi.model.rollout.PublishedFacts;
 import io.clusterapi.planning.Activity;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.List;
@@ -203,8 +205,14 @@ final class RotationChecks {
 
   /** What halts a rotation at any step, and passes by itself. */
   static Optional<String> findHalt(RotationScope scope) {
-    return Obstacles.of(scope.object(), scope.cluster(), scope.controlPlane(), scope.snapshot())
-        .findWait(Activity.Rotation);
+    PublishedFacts facts = PublishedFacts.of(Metadata.annotations(scope.controlPlane()));
+    return Obstacles.of(facts, scope.snapshot(), scope.object(), scope.controlPlane())
+        .findWait(Activity.Rotation)
+        .or(
+            () ->
+                Rotations.findRunning(scope.snapshot())
+                    .filter(running -> !Metadata.uid(running).equals(scope.uid()))
+                    .map(other -> "Waiting for CredentialRotation " + Metadata.name(other)));
   }
 
   /** Empty once the control plane has all its Machines, and each serves. */

@@ -2,6 +2,7 @@ package io.clusterapi.controlplane.planning.snapshot;
 
 import io.clusterapi.controlplane.planning.cluster.KnownCluster;
 import io.clusterapi.controlplane.planning.cluster.Metadata;
+import io.clusterapi.controlplane.planning.state.RestoreMemory;
 import io.clusterapi.controlplane.planning.state.Restores;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.conditions.Conditions;
@@ -73,11 +74,14 @@ public final class EtcdSnapshots {
         .toList();
   }
 
-  /** A held restore may wait for days, so it does not count. */
+  /** A held restore may wait for days, so it counts only if it has begun. */
   public static Stream<EtcdRestore> unfinishedRestores(ClusterSnapshot snapshot) {
     return snapshot.all(EtcdRestore.class).stream()
         .filter(restore -> restore.getStatus() == null || restore.getStatus().finishedAt == null)
-        .filter(restore -> !Orders.reportsHold(restore.getStatus()));
+        .filter(
+            restore ->
+                !Orders.reportsHold(restore.getStatus())
+                    || Restores.memory(restore, snapshot).phase() != RestoreMemory.Phase.Checking);
   }
 
   /** Whether a restore holds back this snapshot. Its own last one is taken during its checks. */

@@ -12,7 +12,7 @@ import io.clusterapi.model.controlplane.KubeadmControlPlaneSpec;
  * every new Machine is built from it.
  *
  * @param template the name of the machine template
- * @param config the kubeadmConfigSpec; null while the declared one runs, which spares the copy
+ * @param config the kubeadmConfigSpec; null stands for the declared one
  */
 public record RunningSpec(
     String version, String template, @JsonInclude(JsonInclude.Include.NON_NULL) JsonNode config) {

@@ -2,11 +2,14 @@ package io.clusterapi.controlplane.planning.machines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.controlplane.planning.cluster.Labels;
 import io.clusterapi.controlplane.planning.cluster.Metadata;
 import io.clusterapi.controlplane.planning.state.Restores;
 import io.clusterapi.loop.testing.Permits;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.bootstrap.InitConfiguration;
+import io.clusterapi.model.bootstrap.KubeadmConfig;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.Manifests;
@@ -15,16 +18,19 @@ import io.clusterapi.model.operations.EtcdSnapshot;
 import io.clusterapi.model.operations.EtcdSnapshotSchedule;
 import io.clusterapi.model.operations.EtcdSnapshotStatus;
 import io.clusterapi.model.operations.Progress;
+import io.clusterapi.model.order.Orders;
 import io.clusterapi.model.rollout.ClusterRollout;
 import io.clusterapi.model.rollout.RolloutReport;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** While an edit is held, restores, repairs and renewals build the spec that runs. */
 class RunningSpecTest extends HoldFixture {
@@ -62,6 +68,76 @@ class RunningSpecTest extends HoldFixture {
         .contains("runs v1.35.3; the change to v1.36.0 has not begun");
     assertThat(rollingOut().getReason()).isEqualTo("RolloutHeld");
     assertThat(Metadata.annotations(cluster.controlPlane())).containsEntry(EtcdRestore.COUNT, "1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"v1.35.3", "v1.36.0"})
+  void aRestoreBootsNoEditWhoseMachineNeverJoined(String version) {
+    cluster.stuck = true;
+    declare(version, "broken");
+
+    restore("");
+
+    assertThat(running()).containsExactly(OLD);
+    assertThat(initConfiguration()).isNull();
+  }
+
+  @Test
+  void aRestoreBootsNoEditThatOnlyAFirstMachineWouldTry() {
+    declare("v1.36.0", "next");
+    cluster.change(
+        spec -> {
+          spec.kubeadmConfigSpec.initConfiguration = new InitConfiguration();
+          spec.kubeadmConfigSpec.initConfiguration.skipPhases = List.of("mistyped");
+        });
+    cluster.play();
+    cluster.stuck = true;
+
+    restore("");
+
+    assertThat(initConfiguration()).isNull();
+  }
+
+  @Test
+  void anEditReachesARunningRestoreOnlyOnRequest() {
+    cluster.stalled.add(Restores.CONFIRM_SILENCE);
+    restore("");
+    declare("v1.35.3", "next");
+    cluster.stuck = true;
+    resume();
+    assertThat(running()).containsExactly(OLD);
+
+    editRestore(restore -> restore.getSpec().useDeclaredSpec = true);
+    cluster.machines.values().forEach(machine -> machine.deletedAt = cluster.table.now);
+    cluster.publishMachines();
+    cluster.play();
+
+    assertThat(running()).containsExactly("v1.35.3 next [next]");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aBegunRestoreFromAFileWaitsUntilItIsReleasedOrDropped(boolean released) {
+    cluster.stalled.add(Restores.CONFIRM_SILENCE);
+    restore("");
+    ObjectNode imported = Mapper.toTree(storedRestore());
+    Orders.hold("EtcdRestore", imported);
+    cluster.table.update(Mapper.fromTree(imported, EtcdRestore.class));
+    resume();
+    assertThat(Progress.of(storedRestore().getStatus()).reason()).isEqualTo("Held");
+    assertThat(cluster.restores).isZero();
+
+    if (released) {
+      editRestore(restore -> Metadata.setAnnotation(restore, Orders.HELD, null));
+    } else {
+      cluster.table.delete(storedRestore());
+      cluster.play();
+      assertThat(storedRestore()).isNull();
+    }
+
+    assertThat(cluster.restores).isEqualTo(released ? 1 : 0);
+    assertThat(Metadata.annotations(cluster.controlPlane()))
+        .doesNotContainKey(EtcdRestore.IN_PROGRESS);
   }
 
   @Test
@@ -171,6 +247,22 @@ class RunningSpecTest extends HoldFixture {
             "r",
             "clusterName: c1, clusterUID: cluster-uid, snapshotName: noon" + more));
     cluster.play();
+  }
+
+  private EtcdRestore storedRestore() {
+    return (EtcdRestore) cluster.table.objects().get("EtcdRestore/r");
+  }
+
+  private void editRestore(Consumer<EtcdRestore> edit) {
+    EtcdRestore next = Mapper.copy(storedRestore(), EtcdRestore.class);
+    edit.accept(next);
+    cluster.table.update(next);
+    cluster.play();
+  }
+
+  private InitConfiguration initConfiguration() {
+    String only = cluster.machines.keySet().iterator().next();
+    return cluster.table.named(KubeadmConfig.class, only).orElseThrow().getSpec().initConfiguration;
   }
 
   private void resume() {

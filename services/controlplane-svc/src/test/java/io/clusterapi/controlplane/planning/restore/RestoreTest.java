@@ -386,12 +386,17 @@ class RestoreTest {
   }
 
   @Test
-  void aMachineWithoutAHostIsReplacedWhenTheControlPlaneNamesAnotherTemplate() {
+  void aMachineWithoutAHostIsReplacedWhenTheUserAsksForAnotherTemplate() {
     cluster.stuck = true;
     run("r");
     old = Set.copyOf(cluster.machines.keySet());
 
     cluster.change(spec -> spec.machineTemplate.spec.infrastructureRef.name = "other");
+    cluster.play();
+    assertThat(cluster.machines).containsOnlyKeys(old);
+    EtcdRestore asking = Mapper.copy(restore("r"), EtcdRestore.class);
+    asking.getSpec().useDeclaredSpec = true;
+    cluster.table.update(asking);
     cluster.play();
 
     assertThat(cluster.machines.values())

@@ -9,7 +9,6 @@ import io.clusterapi.machine.planning.set.SetConditions;
 import io.clusterapi.machine.planning.state.Deployments;
 import io.clusterapi.machine.planning.state.MachineReason;
 import io.clusterapi.machine.planning.state.Objects;
-import io.clusterapi.machine.planning.state.Obstacles;
 import io.clusterapi.machine.planning.state.TemplateHold;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.conditions.Fault;
@@ -66,7 +65,8 @@ final class DeploymentConditions {
         deployment,
         now,
         gate.show(
-            rollingOut(machines, snapshot), DeploymentHold.formerTemplates(deployment, sets)));
+            RollingOut.ofMachines(machines.sources()),
+            DeploymentHold.formerTemplates(deployment, sets)));
     SetConditions.scaling(desired, all.total(), deleting)
         .forEach(condition -> setCondition(deployment, now, condition));
     setCondition(deployment, now, SetConditions.aggregate("Ready", "MachinesReady", machines));
@@ -83,17 +83,6 @@ final class DeploymentConditions {
                 MachineReason.Deleting.name(),
                 TemplateHold.describe(deployment).orElse("Deleting " + all.total() + " Machines"))
             : Conditions.of("Deleting", false, MachineReason.NotDeleting.name(), ""));
-  }
-
-  private static Condition rollingOut(Machines machines, ClusterSnapshot snapshot) {
-    Condition rollingOut = RollingOut.ofMachines(machines.sources());
-    if (rollingOut.getStatus().equals(Conditions.TRUE)) {
-      Obstacles.findRestore(snapshot)
-          .map(
-              name -> "Waiting for the end of EtcdRestore " + name + "\n" + rollingOut.getMessage())
-          .ifPresent(rollingOut::setMessage);
-    }
-    return rollingOut;
   }
 
   private static Condition available(MachineDeployment deployment, Replicas replicas, int desired) {

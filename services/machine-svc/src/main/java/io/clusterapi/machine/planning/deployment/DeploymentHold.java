@@ -223,6 +223,10 @@ final class DeploymentHold {
         }
       }
     }
+    // The edit may have raised its set before the hold arrived. Those Machines will not come.
+    current
+        .filter(set -> !admitted && !canJoin(set))
+        .ifPresent(set -> replicas.merge(name(set), count(set, any -> true), Math::min));
     current.ifPresent(set -> replicas.merge(name(set), desired, Math::min));
     int total = replicas.values().stream().mapToInt(Integer::intValue).sum();
     if (total < desired) {

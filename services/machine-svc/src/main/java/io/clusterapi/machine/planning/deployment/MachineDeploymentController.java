@@ -7,6 +7,7 @@ import io.clusterapi.events.ControlPlaneObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.Effect;
+import io.clusterapi.loop.plan.Obstacles;
 import io.clusterapi.loop.plan.PlanningScope;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.loop.plan.RolloutGate;
@@ -19,7 +20,6 @@ import io.clusterapi.machine.planning.state.Deployments;
 import io.clusterapi.machine.planning.state.Labels;
 import io.clusterapi.machine.planning.state.MachineReason;
 import io.clusterapi.machine.planning.state.Objects;
-import io.clusterapi.machine.planning.state.Obstacles;
 import io.clusterapi.machine.planning.state.RotatedWorkers;
 import io.clusterapi.machine.planning.state.TemplateHold;
 import io.clusterapi.model.LabelSelectors;
@@ -93,7 +93,7 @@ public final class MachineDeploymentController implements Controller<MachineDepl
     }
     TemplateHold.plan(deployment, snapshot);
     InPlaceRollout inPlace = new InPlaceRollout(scope);
-    if (cluster.isPresent() && cluster.get().pauses(deployment)) {
+    if (cluster.isPresent() && Obstacles.of(deployment, snapshot).stopAll()) {
       inPlace.finish();
       DeploymentConditions.setPaused(deployment, scope.now());
       return scope.build();
@@ -184,7 +184,9 @@ public final class MachineDeploymentController implements Controller<MachineDepl
     RolloutPlanner.Scaling scaling;
     if (paused) {
       scaling = RolloutPlanner.planPaused(deployment, sets);
-    } else if (current.filter(set -> mustWait(set, sets, scope)).isPresent()) {
+    } else if (gate.isStopped()
+        && !Obstacles.of(deployment, scope.snapshot()).admit(Activity.Repair)) {
+      // A held rollout still takes unavailable workers away, which is a repair.
       scaling = RolloutPlanner.Scaling.NONE;
     } else if (gate.isStopped()) {
       scaling = new DeploymentHold(deployment, current, sets, scope.snapshot()).plan(admitted);
@@ -221,13 +223,6 @@ public final class MachineDeploymentController implements Controller<MachineDepl
                     set.getMetadata().getName())));
       }
     }
-  }
-
-  /** Whether the arbiter stops a rollout, whose next step might take a worker away. */
-  private static boolean mustWait(
-      MachineSet current, List<MachineSet> sets, PlanningScope<MachineDeployment, Void> scope) {
-    return sets.stream().anyMatch(set -> set != current && Deployments.specReplicas(set) > 0)
-        && !Obstacles.admit(Activity.Replacement, scope.object(), scope.snapshot());
   }
 
   private static void createSet(

@@ -8,6 +8,7 @@ import io.clusterapi.events.WorkloadObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.Effect;
+import io.clusterapi.loop.plan.Obstacles;
 import io.clusterapi.loop.plan.PlanningScope;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.machine.planning.machine.MachineConditions;
@@ -20,7 +21,6 @@ import io.clusterapi.machine.planning.state.ClusterSummary;
 import io.clusterapi.machine.planning.state.Labels;
 import io.clusterapi.machine.planning.state.MachineReason;
 import io.clusterapi.machine.planning.state.Objects;
-import io.clusterapi.machine.planning.state.Obstacles;
 import io.clusterapi.model.LabelSelectors;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.conditions.Conditions;
@@ -95,7 +95,8 @@ public final class MachineHealthCheckController implements Controller<MachineHea
     }
     Objects.setLabel(check, Labels.CLUSTER, check.getSpec().clusterName);
     Objects.ensureClusterOwner(check, check.getSpec().clusterName, cluster.get().uid());
-    boolean paused = cluster.get().pauses(check);
+    Obstacles obstacles = Obstacles.of(check, snapshot);
+    boolean paused = obstacles.stopAll();
     setCondition(
         check,
         snapshot.now(),
@@ -104,7 +105,7 @@ public final class MachineHealthCheckController implements Controller<MachineHea
             paused,
             (paused ? MachineReason.Paused : MachineReason.NotPaused).name(),
             ""));
-    if (!Obstacles.admit(Activity.Repair, check, snapshot) || isLinkDown(cluster.get(), snapshot)) {
+    if (!obstacles.admit(Activity.Repair) || isLinkDown(cluster.get(), snapshot)) {
       return scope.build();
     }
     if (scope.memory().initializedAt() == 0 && cluster.get().controlPlaneInitialized()) {

@@ -20,6 +20,7 @@ import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.Controller.Gone;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.Index;
+import io.clusterapi.loop.plan.Obstacles;
 import io.clusterapi.loop.plan.Operation;
 import io.clusterapi.loop.plan.PlanningScope;
 import io.clusterapi.loop.plan.ResourcePlan;
@@ -180,7 +181,7 @@ public final class MachineController implements Controller<Machine> {
       Objects.addFinalizer(machine, Labels.MACHINE_FINALIZER);
       Objects.setLabel(machine, Labels.CLUSTER, machine.getSpec().clusterName);
     }
-    if (cluster.map(observations -> observations.pauses(machine)).orElse(false)) {
+    if (cluster.isPresent() && Obstacles.of(machine, snapshot).stopAll()) {
       return planPaused(machine, snapshot);
     }
     MachineScope scope = new MachineScope(machine, cluster, snapshot);

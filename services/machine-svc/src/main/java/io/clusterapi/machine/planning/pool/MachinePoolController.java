@@ -11,6 +11,7 @@ import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.Controller.Gone;
 import io.clusterapi.loop.plan.Effect;
+import io.clusterapi.loop.plan.Obstacles;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.machine.planning.machine.MachineController;
 import io.clusterapi.machine.planning.machine.PoolHost;
@@ -80,7 +81,7 @@ public final class MachinePoolController implements Controller<MachinePool> {
       Objects.addFinalizer(pool, Labels.MACHINEPOOL_FINALIZER);
       Objects.setLabel(pool, Labels.CLUSTER, pool.getSpec().clusterName);
     }
-    if (cluster.isPresent() && cluster.get().pauses(pool)) {
+    if (cluster.isPresent() && Obstacles.of(pool, snapshot).stopAll()) {
       PoolConditions.setPaused(scope);
       return scope.build();
     }

@@ -7,6 +7,7 @@ import io.clusterapi.events.ControlPlaneObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.Effect;
+import io.clusterapi.loop.plan.Obstacles;
 import io.clusterapi.loop.plan.PlanningScope;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.machine.planning.machine.Adoption;
@@ -83,7 +84,7 @@ public final class MachineSetController implements Controller<MachineSet> {
       Objects.setLabel(set, Labels.CLUSTER, set.getSpec().clusterName);
     }
     TemplateHold.plan(set, snapshot);
-    if (cluster.isPresent() && cluster.get().pauses(set)) {
+    if (cluster.isPresent() && Obstacles.of(set, snapshot).stopAll()) {
       SetConditions.setPaused(set, scope.now());
       return scope.build();
     }

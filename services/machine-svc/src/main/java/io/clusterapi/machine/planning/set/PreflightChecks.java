@@ -3,6 +3,7 @@ package io.clusterapi.machine.planning.set;
 import io.clusterapi.events.ControlPlaneDesired;
 import io.clusterapi.events.ControlPlaneObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.loop.plan.Obstacles;
 import io.clusterapi.loop.plan.RolloutGate;
 import io.clusterapi.loop.plan.TopologyVersions;
 import io.clusterapi.machine.planning.machine.MachineTraits;
@@ -11,7 +12,6 @@ import io.clusterapi.machine.planning.machine.Machines;
 import io.clusterapi.machine.planning.state.ClusterSummary;
 import io.clusterapi.machine.planning.state.Labels;
 import io.clusterapi.machine.planning.state.Objects;
-import io.clusterapi.machine.planning.state.Obstacles;
 import io.clusterapi.model.ForeignKinds;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.KubeletVersions;
@@ -19,15 +19,14 @@ import io.clusterapi.model.core.ContractVersionedObjectReference;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachineSet;
-import io.clusterapi.model.rollout.RolloutAnnotations;
 import io.clusterapi.model.rollout.RolloutReport;
 import io.clusterapi.planning.Activity;
+import io.clusterapi.planning.Obstacle;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -57,15 +56,17 @@ public final class PreflightChecks {
     if (controlPlane.isEmpty() || controlPlane.get().getVersion().isEmpty()) {
       return List.of();
     }
-    Optional<String> restore = Obstacles.findRestore(snapshot);
-    if (restore.isPresent() && !Obstacles.admit(Activity.Repair, set, snapshot)) {
-      return List.of("EtcdRestore " + restore.get() + " is restoring the control plane");
+    Obstacles obstacles = Obstacles.of(set, snapshot);
+    if (obstacles.findStop(Activity.Repair, true).equals(Optional.of(Obstacle.Restoring))) {
+      return List.of(
+          "EtcdRestore " + obstacles.controlPlane().restore() + " is restoring the control plane");
     }
+    Optional<String> held = findHeldVersion(controlPlane.get(), set, obstacles);
     Set<String> skipped = skipped(set, snapshot);
     List<String> failing = new ArrayList<>();
     for (Check check : Check.values()) {
       if (!skipped.contains("All") && !skipped.contains(check.name())) {
-        problem(check, set, controlPlane.get(), snapshot)
+        problem(check, set, controlPlane.get(), held, snapshot)
             .map(why -> "%s (\"%s\" preflight check failed)".formatted(why, check))
             .ifPresent(failing::add);
       }
@@ -74,21 +75,26 @@ public final class PreflightChecks {
   }
 
   /**
-   * The version at which a set's workers join a held control plane. A hold without a report stops
-   * only the control plane. A set of the declared version must not overtake it, and waits.
+   * The version at which a set's workers join a held control plane. A set of the declared version
+   * must not overtake it. EKS and release 0.5 publish that version only in their report.
    */
   private static Optional<String> findHeldVersion(
-      ControlPlaneDesired controlPlane, MachineSet set) {
-    Map<String, String> annotations = controlPlane.getMeta().getAnnotations();
+      ControlPlaneDesired controlPlane, MachineSet set, Obstacles obstacles) {
     boolean ahead = controlPlane.getVersion().equals(set.getSpec().template.spec.version);
-    return RolloutReport.of(annotations)
-        .map(RolloutReport::heldAt)
-        .or(() -> Optional.ofNullable(ahead ? null : annotations.get(RolloutAnnotations.HELD_AT)));
+    return Optional.ofNullable(obstacles.controlPlane().heldAt())
+        .or(
+            () ->
+                RolloutReport.of(controlPlane.getMeta().getAnnotations())
+                    .map(RolloutReport::heldAt))
+        .filter(any -> !ahead || obstacles.admit(Activity.Upgrade));
   }
 
   private static Optional<String> problem(
-      Check check, MachineSet set, ControlPlaneDesired declared, ClusterSnapshot snapshot) {
-    Optional<String> held = findHeldVersion(declared, set);
+      Check check,
+      MachineSet set,
+      ControlPlaneDesired declared,
+      Optional<String> held,
+      ClusterSnapshot snapshot) {
     ControlPlaneDesired controlPlane =
         held.map(version -> ControlPlaneDesired.newBuilder(declared).setVersion(version).build())
             .orElse(declared);

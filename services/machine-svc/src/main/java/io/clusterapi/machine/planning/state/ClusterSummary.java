@@ -5,13 +5,12 @@ import io.clusterapi.events.ClusterObserved;
 import io.clusterapi.events.DeletionStage;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Controller.Gone;
-import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.clusterapi.loop.plan.Obstacles;
 import java.util.Optional;
 
 /**
  * The facts about a Cluster that machine-svc's planners need.
  *
- * @param paused no service may change the Cluster's objects
  * @param deleting the Cluster is being deleted
  * @param stage the progress of the deletion
  * @param infrastructureProvisioned hosts can be created
@@ -20,7 +19,6 @@ import java.util.Optional;
  */
 public record ClusterSummary(
     String uid,
-    boolean paused,
     boolean deleting,
     DeletionStage stage,
     boolean infrastructureProvisioned,
@@ -39,9 +37,7 @@ public record ClusterSummary(
                       .filter(seen -> seen.getMeta().getUid().equals(desired.getMeta().getUid()));
               return new ClusterSummary(
                   desired.getMeta().getUid(),
-                  desired.getPaused(),
-                  desired.getMeta().getDeletedAt() != null
-                      || observed.map(seen -> seen.getMeta().getDeletedAt() != null).orElse(false),
+                  Obstacles.isDeleting(snapshot),
                   observed.map(ClusterObserved::getDeletionStage).orElse(DeletionStage.NONE),
                   observed.map(ClusterObserved::getInfrastructureProvisioned).orElse(false),
                   observed.map(ClusterObserved::getControlPlaneInitialized).orElse(false),
@@ -53,11 +49,6 @@ public record ClusterSummary(
   public static boolean isRetracted(Object change) {
     return change instanceof Gone gone
         && (gone.kind().equals("Cluster") || gone.record().startsWith("ControlPlane"));
-  }
-
-  /** Whether this object must be left alone. */
-  public boolean pauses(HasMetadata object) {
-    return paused || Objects.annotations(object).containsKey(Labels.PAUSED);
   }
 
   /** Whether the deletion has reached the workers. */

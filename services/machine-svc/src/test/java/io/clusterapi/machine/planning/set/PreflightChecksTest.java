@@ -98,7 +98,9 @@ class PreflightChecksTest {
     workers(null);
     assertThat(world.machines()).hasSize(1);
 
-    held.getMeta().setAnnotations(Map.of(RolloutAnnotations.HELD_AT, running));
+    held.getMeta()
+        .setAnnotations(
+            Map.of(RolloutAnnotations.HELD_AT, running, RolloutAnnotations.HELD_BY, "NoSnapshot"));
     world.cluster.publish(held);
     react(held);
 
