@@ -128,6 +128,48 @@ final class Site implements AutoCloseable {
         "{clusterName: shop, selector: {matchLabels: {cluster.x-k8s.io/cluster-name: shop}}}");
   }
 
+  void takeSnapshot() throws InterruptedException {
+    apply(OPERATIONS, "EtcdSnapshot", "base", "{clusterName: shop, storeName: main}");
+    cluster().await("its snapshot", () -> is(find("EtcdSnapshot", "base").orElseThrow(), "Ready"));
+  }
+
+  void schedule(String store) {
+    apply(
+        OPERATIONS,
+        "EtcdSnapshotSchedule",
+        "daily",
+        "{clusterSelector: {}, storeName: %s, every: 24h}".formatted(store));
+  }
+
+  void demandApproval() {
+    apply(
+        OPERATIONS,
+        "RolloutPolicy",
+        "fleet",
+        "{stages: [{name: all, clusterSelector: {}, approval: Manual}]}");
+  }
+
+  /** Does nothing if the Cluster is gone. */
+  void order(String kind, String name, String spec) {
+    cluster()
+        .cluster()
+        .ifPresent(
+            cluster ->
+                apply(
+                    OPERATIONS,
+                    kind,
+                    name,
+                    "{clusterName: shop, clusterUID: %s, %s}"
+                        .formatted(cluster.at("/metadata/uid"), spec)));
+  }
+
+  /** Patches each object of a kind. */
+  void patch(String apiVersion, String kind, String patch) {
+    api()
+        .names(apiVersion, kind, NAMESPACE)
+        .forEach(name -> api().patch(apiVersion, kind, NAMESPACE, name, yaml(patch)));
+  }
+
   /** Writes version and sizes into the stored objects that differ, as a GitOps tool would. */
   void declare() {
     List<ObjectNode> stored = new ArrayList<>(cluster().cluster().stream().toList());

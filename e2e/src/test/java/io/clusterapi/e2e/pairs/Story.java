@@ -83,17 +83,9 @@ final class Story {
     workload()
         .create(
             yaml("{apiVersion: v1, kind: ConfigMap, metadata: {namespace: default, name: data}}"));
-    site.apply(OPERATIONS, "EtcdSnapshot", "base", "{clusterName: shop, storeName: main}");
-    site.cluster()
-        .await(
-            "its snapshot",
-            () -> Site.is(site.find("EtcdSnapshot", "base").orElseThrow(), "Ready"));
+    site.takeSnapshot();
     if (site.shape.held()) {
-      site.apply(
-          OPERATIONS,
-          "RolloutPolicy",
-          "fleet",
-          "{stages: [{name: all, clusterSelector: {}, approval: Manual}]}");
+      site.demandApproval();
       // Without a class, an edit may overtake a new hold: see docs/guide/rollouts.md.
       LockSupport.parkNanos(LOOK.toNanos());
       upgradeHeld = true;

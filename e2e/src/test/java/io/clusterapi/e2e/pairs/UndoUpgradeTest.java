@@ -61,11 +61,7 @@ class UndoUpgradeTest {
     reader.follow("upgrade-cluster.md", "Upgrade the cluster");
     write(workload, "after");
     if (site.shape.held()) {
-      site.apply(
-          OPERATIONS,
-          "RolloutPolicy",
-          "fleet",
-          "{stages: [{name: all, clusterSelector: {}, approval: Manual}]}");
+      site.demandApproval();
     }
     assertThat(clusterctl(site, 1, "upgrade undo shop")).contains("Nothing has changed");
 
@@ -84,11 +80,11 @@ class UndoUpgradeTest {
 
   /** This first upgrade also leaves a snapshot to which no undo may go back by itself. */
   private static void upgradeBehindABrokenStore(Site site) throws Exception {
-    schedule(site, "missing");
+    site.schedule("missing");
     if (site.shape.ofClass()) {
-      patch(site, CORE, "Cluster", "{topology: {version: %s}}".formatted(OLD));
+      site.patch(CORE, "Cluster", "spec: {topology: {version: %s}}".formatted(OLD));
     } else {
-      patch(site, CONTROL_PLANE, "KubeadmControlPlane", "{version: %s}".formatted(OLD));
+      site.patch(CONTROL_PLANE, "KubeadmControlPlane", "spec: {version: %s}".formatted(OLD));
     }
     site.cluster()
         .await(
@@ -112,8 +108,10 @@ class UndoUpgradeTest {
     site.cluster().await("a new worker during the hold", () -> site.runs(Site.VERSIONS.get(0)));
 
     site.upgrades++;
+    site.workers++;
     site.declare();
-    schedule(site, "main");
+    site.cluster().await("a further worker during the hold", () -> site.runs(Site.VERSIONS.get(0)));
+    site.schedule("main");
     site.cluster().await("the first upgrade", () -> site.runs(OLD));
   }
 
@@ -132,19 +130,6 @@ class UndoUpgradeTest {
     String option = refusal.substring(refusal.indexOf("--snapshot")).strip();
     assertThat(clusterctl(site, 0, "upgrade undo shop --dry-run " + option))
         .contains("goes back to " + Site.VERSIONS.get(0));
-  }
-
-  private static void schedule(Site site, String store) {
-    site.apply(
-        OPERATIONS,
-        "EtcdSnapshotSchedule",
-        "daily",
-        "{clusterSelector: {}, storeName: %s, every: 24h}".formatted(store));
-  }
-
-  private static void patch(Site site, String apiVersion, String kind, String spec) {
-    String name = site.api().names(apiVersion, kind, NAMESPACE).get(0);
-    site.api().patch(apiVersion, kind, NAMESPACE, name, yaml("spec: " + spec));
   }
 
   private static void write(ApiClient workload, String name) {
