@@ -20,9 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -46,6 +44,7 @@ public record Installation(ApiClient api, String namespace, Instant now, Consume
 
   private static final String OWN_KEYS = "capi-installation";
   private static final String INTERNAL_CA = "capi-internal-ca";
+  private static final String INTERNAL_TLS = "capi-internal-tls";
   private static final String API_SERVICES = "apiregistration.k8s.io/v1";
   private static final Duration CERTIFICATE_LIFE = Duration.ofDays(365);
   private static final Duration ISSUED_WITH_SECRET = Duration.ofMinutes(10);
@@ -86,16 +85,25 @@ public record Installation(ApiClient api, String namespace, Instant now, Consume
    * again.
    */
   public void rotate(InstallationKeys.Phase phase) {
-    advance(
-        OWN_KEYS,
-        phase,
-        stored -> InstallationKeys.advanceTokens(phase, stored, hex(32), base64(random(32))));
-    advance(
-        INTERNAL_CA,
-        phase,
+    Optional<ObjectNode> tokens = findDue(OWN_KEYS, phase);
+    Optional<ObjectNode> authority = findDue(INTERNAL_CA, phase);
+    authority.ifPresent(stored -> requireHandedOut(stored, phase));
+    tokens.ifPresent(
         stored ->
-            InstallationKeys.advanceAuthority(
-                phase, stored, () -> CertificateAuthority.create(INTERNAL_CA, now)));
+            change(
+                stored,
+                InstallationKeys.advanceTokens(
+                    phase, key -> text(stored, key), hex(32), base64(random(32))),
+                true));
+    authority.ifPresent(
+        stored ->
+            change(
+                stored,
+                InstallationKeys.advanceAuthority(
+                    phase,
+                    key -> text(stored, key),
+                    () -> CertificateAuthority.create(INTERNAL_CA, now)),
+                true));
     certifyServices();
     said.accept(
         phase == InstallationKeys.Phase.Retire
@@ -105,10 +113,8 @@ public record Installation(ApiClient api, String namespace, Instant now, Consume
             : "Wait five minutes, until all Pods see the change, before the next phase.");
   }
 
-  private void advance(
-      String name,
-      InstallationKeys.Phase phase,
-      Function<UnaryOperator<String>, Map<String, String>> entries) {
+  /** The Secret, unless it has passed the phase already. */
+  private Optional<ObjectNode> findDue(String name, InstallationKeys.Phase phase) {
     ObjectNode stored =
         read(name)
             .orElseThrow(
@@ -119,13 +125,29 @@ public record Installation(ApiClient api, String namespace, Instant now, Consume
     String last = text(stored, InstallationKeys.PHASE);
     String reached = last.isEmpty() ? InstallationKeys.Phase.Retire.name() : last;
     if (reached.equals(phase.before().name())) {
-      change(stored, entries.apply(key -> text(stored, key)), true);
-    } else if (!last.equals(phase.name())) {
-      throw new Failure(
-          "The phase %s cannot begin: Secret %s has not passed %s."
-              .formatted(phase, name, phase.before()),
-          "Run trust, switch and retire in turn.");
+      return Optional.of(stored);
     }
+    if (!last.equals(phase.name())) {
+      throw tooEarly(phase, name);
+    }
+    return Optional.empty();
+  }
+
+  /** A phase reaches the services only with its last write, that of their certificate. */
+  private void requireHandedOut(ObjectNode authority, InstallationKeys.Phase phase) {
+    String trusted =
+        text(authority, "tls.crt") + text(authority, InstallationKeys.OTHER_CERTIFICATE);
+    if (!text(authority, InstallationKeys.PHASE).isEmpty()
+        && read(INTERNAL_TLS).filter(secret -> text(secret, "ca.crt").equals(trusted)).isEmpty()) {
+      throw tooEarly(phase, INTERNAL_TLS);
+    }
+  }
+
+  private static Failure tooEarly(InstallationKeys.Phase phase, String secret) {
+    return new Failure(
+        "The phase %s cannot begin: Secret %s has not passed %s."
+            .formatted(phase, secret, phase.before()),
+        "Run trust, switch and retire in turn. Repeat a phase that was interrupted.");
   }
 
   /** A certificate of this authority lets its holder call the services behind the gateway. */
@@ -133,11 +155,7 @@ public record Installation(ApiClient api, String namespace, Instant now, Consume
     CertificateAuthority authority = authority(INTERNAL_CA);
     String other = text(read(INTERNAL_CA).orElseThrow(), InstallationKeys.OTHER_CERTIFICATE);
     certificate(
-        authority,
-        authority.certificatePem() + other,
-        "capi-internal-tls",
-        "capi-service",
-        SERVICES);
+        authority, authority.certificatePem() + other, INTERNAL_TLS, "capi-service", SERVICES);
   }
 
   private CertificateAuthority authority(String name) {

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class InstallationTest {
   private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
@@ -191,6 +193,27 @@ class InstallationTest {
     assertThatThrownBy(() -> ensure(START))
         .isInstanceOf(Failure.class)
         .hasMessageContaining("capi-system/capi-ca");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"capi-internal-ca", "capi-internal-tls"})
+  void noPhaseBeginsBeforeAnInterruptedPhaseIsFinished(String unwritten) {
+    ensure(START);
+    InstallationKeys.Phase[] phases = InstallationKeys.Phase.values();
+    for (int i = 0; i < phases.length; i++) {
+      InstallationKeys.Phase phase = phases[i];
+      InstallationKeys.Phase next = phases[(i + 1) % phases.length];
+      server.unavailable = request -> request.equals("PATCH " + SECRETS + unwritten);
+      assertThatThrownBy(() -> rotate(phase)).isInstanceOf(Failure.class);
+      server.unavailable = request -> false;
+      said.clear();
+
+      assertThatThrownBy(() -> rotate(next))
+          .hasMessageContaining(unwritten + " has not passed " + phase);
+
+      assertThat(said).isEmpty();
+      rotate(phase);
+    }
   }
 
   private void ensure(Instant now) {
