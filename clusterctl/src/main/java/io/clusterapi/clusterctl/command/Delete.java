@@ -107,11 +107,6 @@ final class Delete implements Runnable {
               .formatted(data ? "--include-crd" : "--include-namespace"),
           "Leave it out to delete the provider alone.");
     }
-    if (!own.isEmpty()) {
-      remover.removeProviders(Version.read(), own);
-    }
-    if (!foreign.isEmpty()) {
-      remover.removeForeign(foreign, data, namespace);
-    }
+    remover.removeProviders(Version.read(), own, foreign, data, namespace);
   }
 }

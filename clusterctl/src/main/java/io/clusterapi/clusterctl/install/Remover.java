@@ -40,13 +40,17 @@ public final class Remover {
   }
 
   /**
-   * Deletes foreign providers.
+   * Deletes providers, once all of them have passed their checks.
    *
-   * @param definitions whether also their CRDs, which must have no objects
+   * @param definitions whether also the CRDs of foreign providers, which must have no objects
    * @param namespace whether also their namespaces
    */
-  public void removeForeign(
-      List<ProviderRequest> requests, boolean definitions, boolean namespace) {
+  public void removeProviders(
+      String version,
+      List<String> own,
+      List<ProviderRequest> requests,
+      boolean definitions,
+      boolean namespace) {
     ForeignProviders foreign = new ForeignProviders(host);
     List<ForeignRecord> providers =
         requests.stream().map(request -> foreign.find(request.label()).orElseThrow()).toList();
@@ -66,11 +70,14 @@ public final class Remover {
             "Delete these objects first, while " + provider.label() + " runs.");
       }
     }
+    if (!own.isEmpty()) {
+      removeOwn(version, own);
+    }
     providers.forEach(provider -> foreign.delete(provider, definitions, namespace));
   }
 
   /** Deletes the services of the providers. Their tables and credentials stay. */
-  public void removeProviders(String version, List<String> providers) {
+  private void removeOwn(String version, List<String> providers) {
     Inventory known =
         store.find().filter(found -> !found.deleted()).orElseThrow(InventoryStore::notInstalled);
     known.refuseWhileUpgrading();
@@ -128,9 +135,9 @@ public final class Remover {
           "--include-crd cannot delete what your own servers store.",
           "Leave it out, and drop the database and the topics capi.* yourself.");
     }
-    if (known.phase() != Inventory.Phase.DELETED) {
-      List<String> owners =
-          Stream.concat(Stream.of("cluster", "machine"), choices.providers().stream()).toList();
+    List<String> owners =
+        Stream.concat(Stream.of("cluster", "machine"), choices.providers().stream()).toList();
+    if (known.phase() != Inventory.Phase.DELETED || hasNewClusters(owners)) {
       store.save(
           known.in(
               leavesOrphans(() -> managedBy(owners), data || namespace, HAND_OVER)
@@ -161,6 +168,18 @@ public final class Remover {
       host.say("Deleted the stored objects. The Secrets stay in capi-system.");
     } else {
       host.say("Stored objects and keys stay. clusterctl init takes them up again.");
+    }
+  }
+
+  /** After an interrupted deletion, the gateway may have gone on accepting clusters. */
+  private boolean hasNewClusters(List<String> owners) {
+    if (host.get(ObjectId.own("apps/v1", "Deployment", "gateway")).isEmpty()) {
+      return false;
+    }
+    try {
+      return !managedBy(owners).isEmpty();
+    } catch (Failure cutOff) {
+      return false;
     }
   }
 

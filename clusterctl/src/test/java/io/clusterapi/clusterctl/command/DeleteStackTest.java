@@ -99,4 +99,16 @@ class DeleteStackTest extends HostClusterTest {
     assertThat(server.all()).doesNotContainKey(NAMESPACE);
     assertGolden("delete-stack-data.txt");
   }
+
+  @Test
+  void aRepeatSparesAClusterThatWasCreatedAfterTheInterruption() {
+    ok("init");
+    assertThat(interrupted(2, "delete --all --include-namespace")).isTrue();
+    server.put(object("cluster.x-k8s.io/v1beta2", "Cluster", "demo"));
+
+    assertThat(run("delete", "--all", "--include-namespace")).isOne();
+
+    assertThat(err.toString()).contains("Cluster team/demo");
+    assertThat(server.all()).containsKeys(NAMESPACE, DEPLOYMENTS + "gateway");
+  }
 }

@@ -177,4 +177,18 @@ class ForeignProvidersTest extends HostClusterTest {
     assertThat(server.all()).containsKey(DEFINITION).doesNotContainKey(MANAGER);
     assertGolden("delete-foreign.txt");
   }
+
+  @Test
+  void aRefusalForAForeignProviderSparesOursToo() {
+    ok("init -i aws,moon=moon.yaml");
+    ObjectNode cluster = object("cluster.x-k8s.io/v1beta2", "Cluster", "demo");
+    cluster.withObject("/spec/infrastructureRef").put("apiGroup", GROUP).put("kind", "MoonCluster");
+    server.put(cluster);
+
+    assertThat(run("delete", "-i", "aws,moon")).isOne();
+
+    assertThat(server.object(DEPLOYMENTS + "provider-aws")).isNotNull();
+    ok("delete -i aws,moon --orphan-clusters");
+    assertThat(server.all()).doesNotContainKeys(MANAGER, DEPLOYMENTS + "provider-aws");
+  }
 }
