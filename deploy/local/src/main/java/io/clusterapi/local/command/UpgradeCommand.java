@@ -6,9 +6,11 @@ import io.clusterapi.clusterctl.install.DataFormat;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.Options;
 import io.clusterapi.local.StackRecords;
+import io.clusterapi.local.StateFolder;
 import io.clusterapi.local.upgrade.LocalUpgrade;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -44,7 +46,15 @@ final class UpgradeCommand {
           CloudChoice cloud)
       throws IOException {
     Options before = stack().options();
-    upgrade(before).apply(bringUp((cloud == null ? cloudInUse() : cloud).on(before))::run);
+    CloudChoice chosen = chooseClouds(capi.state(), cloud);
+    BringUp start = bringUp(chosen.on(before));
+    upgrade(before)
+        .apply(
+            () -> {
+              StateFolder.writePrivately(cloudsFile(capi.state()), chosen.name());
+              start.run();
+            });
+    Files.deleteIfExists(cloudsFile(capi.state()));
   }
 
   @Command(
@@ -60,16 +70,34 @@ final class UpgradeCommand {
           boolean force)
       throws IOException {
     upgrade(stack().options()).rollBack(force);
+    Files.deleteIfExists(cloudsFile(capi.state()));
   }
 
-  /** With the wrong clouds, the providers would take every machine for lost. */
-  private CloudChoice cloudInUse() {
-    Set<Component> recorded = new StackRecords(capi.state()).recorded();
+  /** The upgrade stops the stack, so a repeated command cannot see its clouds without this file. */
+  private static Path cloudsFile(StateFolder state) {
+    return state.root().resolve("upgrade-clouds");
+  }
+
+  /**
+   * With the wrong clouds, the providers would take every machine for lost.
+   *
+   * @param asked the value of {@code --cloud}; null without it
+   */
+  static CloudChoice chooseClouds(StateFolder state, CloudChoice asked) throws IOException {
+    Set<Component> recorded = new StackRecords(state).recorded();
     if (recorded.contains(Component.GATEWAY)) {
-      return recorded.contains(Component.SIMULATOR) ? CloudChoice.sim : CloudChoice.real;
+      CloudChoice inUse =
+          recorded.contains(Component.SIMULATOR) ? CloudChoice.sim : CloudChoice.real;
+      StateFolder.writePrivately(cloudsFile(state), inUse.name());
     }
-    if (Files.exists(capi.state().data(Component.POSTGRES))
-        && !Files.exists(capi.state().data(Component.SIMULATOR))) {
+    if (asked != null) {
+      return asked;
+    }
+    if (Files.exists(cloudsFile(state))) {
+      return CloudChoice.valueOf(Files.readString(cloudsFile(state)));
+    }
+    if (Files.exists(state.data(Component.POSTGRES))
+        && !Files.exists(state.data(Component.SIMULATOR))) {
       throw new Failure("This stack has never run with simulated clouds.", "Add --cloud real.");
     }
     return CloudChoice.sim;
