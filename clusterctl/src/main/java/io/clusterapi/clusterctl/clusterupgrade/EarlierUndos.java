@@ -5,6 +5,7 @@ import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.OperationObjects;
 import io.clusterapi.clusterctl.progress.MachineGroup;
 import io.clusterapi.model.operations.EtcdRestore;
+import io.clusterapi.topology.plan.TopologyLabels;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +39,7 @@ public record EarlierUndos(UpgradeFacts facts, List<ObjectNode> restores) {
    */
   public void refuseSecondStep(UndoPlan plan) {
     boolean behindAnUndo =
-        undos().anyMatch(this::isDeclared)
+        (undos().anyMatch(this::isDeclared) || isMarked())
             && UpgradeRequest.isNewer(facts.declared(), plan.version());
     // This annotation outlives the EtcdRestore.
     String restoredTo =
@@ -56,6 +57,13 @@ public record EarlierUndos(UpgradeFacts facts, List<ObjectNode> restores) {
               .formatted(MachineGroup.nameOf(facts.objects().cluster()), plan.version()),
           "If you want that, add --snapshot " + MachineGroup.nameOf(plan.snapshot()));
     }
+  }
+
+  /** The mark stays if somebody deletes the EtcdRestore before it has run. */
+  private boolean isMarked() {
+    return UndoRun.findMarked(facts.objects())
+        .map(object -> object.at("/metadata/annotations").path(TopologyLabels.UNDO_UPGRADE))
+        .anyMatch(version -> version.asText().equals(facts.declared()));
   }
 
   private Stream<ObjectNode> undos() {

@@ -5,8 +5,10 @@ import io.clusterapi.clusterctl.clusterupgrade.UpgradePlan.Rollout;
 import io.clusterapi.clusterctl.clusterupgrade.UpgradePlan.Stage;
 import io.clusterapi.clusterctl.progress.ClusterFollower;
 import io.clusterapi.clusterctl.progress.MachineGroup;
+import io.clusterapi.clusterctl.tree.ClusterObjects;
 import io.clusterapi.topology.plan.TopologyLabels;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Changes the specs for an {@link UndoPlan}. The services hold them until the restore runs. */
 public record UndoRun(ClusterFollower cluster, Consumer<String> out) {
@@ -16,6 +18,12 @@ public record UndoRun(ClusterFollower cluster, Consumer<String> out) {
     Stage stage = plan.stage();
     if (stage.rollouts().get(0).group().isOfTopology()) {
       cluster.change(objects -> declareTopology(objects.cluster(), stage));
+    } else {
+      cluster.change(
+          objects ->
+              objects
+                  .controlPlane()
+                  .ifPresent(object -> cluster.patch(object, markUndo(object, stage.version()))));
     }
     for (Rollout rollout : stage.rollouts()) {
       if (!rollout.group().isOfTopology()) {
@@ -33,12 +41,14 @@ public record UndoRun(ClusterFollower cluster, Consumer<String> out) {
       steps().await(rollout, plan.version());
     }
     cluster.change(
-        objects -> {
-          ObjectNode object = objects.cluster();
-          if (object.at("/metadata/annotations").has(TopologyLabels.UNDO_UPGRADE)) {
-            cluster.patch(object, markUndo(object, null));
-          }
-        });
+        objects ->
+            findMarked(objects).forEach(object -> cluster.patch(object, markUndo(object, null))));
+  }
+
+  /** An unfinished undo marks the object that declares the version. */
+  static Stream<ObjectNode> findMarked(ClusterObjects objects) {
+    return Stream.concat(Stream.of(objects.cluster()), objects.controlPlane().stream())
+        .filter(object -> object.at("/metadata/annotations").has(TopologyLabels.UNDO_UPGRADE));
   }
 
   private void declareTopology(ObjectNode object, Stage stage) {
