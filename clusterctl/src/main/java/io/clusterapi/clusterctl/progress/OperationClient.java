@@ -18,6 +18,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -52,22 +53,32 @@ public record OperationClient(ApiClient api, String namespace, String cluster) {
    * @param spec without the cluster's name
    */
   public void create(String kind, String name, ObjectNode spec) {
+    create(kind, name, spec, Map.of());
+  }
+
+  public void create(String kind, String name, ObjectNode spec, Map<String, String> annotations) {
     ObjectNode object =
         spec.objectNode().put("apiVersion", OperationObjects.API_VERSION).put("kind", kind);
     object.putObject("metadata").put("namespace", namespace).put("name", name);
     object.putObject("spec").put("clusterName", cluster).setAll(spec);
+    annotate(object, annotations);
     if (!api.create(object)) {
       throw new Failure(
           "%s %s/%s exists already.".formatted(kind, namespace, name), "Nothing was created.");
     }
   }
 
-  /** Sets fields of an object's spec. */
-  public void edit(String kind, String name, ObjectNode fields) {
+  /** Sets fields of an object's spec, and annotations. */
+  public void edit(String kind, String name, ObjectNode fields, Map<String, String> annotations) {
     ObjectNode patch = fields.objectNode().set("spec", fields);
+    annotate(patch, annotations);
     if (api.patch(OperationObjects.API_VERSION, kind, namespace, name, patch).isEmpty()) {
       throw new Failure("%s %s/%s was deleted.".formatted(kind, namespace, name), "");
     }
+  }
+
+  private static void annotate(ObjectNode object, Map<String, String> annotations) {
+    annotations.forEach((key, value) -> object.withObject("/metadata/annotations").put(key, value));
   }
 
   /**

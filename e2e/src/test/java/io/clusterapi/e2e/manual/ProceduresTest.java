@@ -72,7 +72,9 @@ class ProceduresTest {
     assertThat(readData(demo)).contains("precious");
 
     store("newer");
-    String mistake = reader.type("clusterctl snapshot restore demo --yes");
+    assertThat(reader.type("clusterctl snapshot restore demo --yes")).contains("--again");
+    assertThat(readData(demo)).contains("newer");
+    String mistake = reader.type("clusterctl snapshot restore demo --yes --again");
     assertThat(readData(demo)).doesNotContain("newer");
     String last =
         names(listSnapshots().stream().filter(OperationObjects::isTakenByRestore).toList()).get(0);

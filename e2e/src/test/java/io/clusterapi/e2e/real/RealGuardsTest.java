@@ -124,7 +124,7 @@ class RealGuardsTest {
     cluster.api().delete("v1", "Secret", NAMESPACE, "demo-ca");
     cluster.controlPlane().forEach(cluster::destroy);
 
-    assertThat(restore(1, "")).contains("RetiredKey", "--allow-retired-keys");
+    assertThat(restore(1, " --again")).contains("RetiredKey", "--allow-retired-keys");
     assertThat(cluster.api().names("v1", "Secret", NAMESPACE)).doesNotContain("demo-ca");
 
     assertThat(restore(0, " --allow-retired-keys")).contains("Restored");

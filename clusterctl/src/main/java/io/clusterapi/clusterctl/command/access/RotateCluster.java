@@ -1,17 +1,23 @@
 package io.clusterapi.clusterctl.command.access;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiFailure;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.OperationObjects;
 import io.clusterapi.clusterctl.command.options.OperationOptions;
+import io.clusterapi.clusterctl.command.options.RepeatableOrder;
 import io.clusterapi.clusterctl.command.options.Terminal;
 import io.clusterapi.clusterctl.progress.OperationClient;
+import io.clusterapi.clusterctl.progress.Receipts;
 import io.clusterapi.model.move.MovingObjects;
 import io.clusterapi.model.operations.CredentialRotationSpec;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -58,6 +64,11 @@ final class RotateCluster implements Runnable {
           "Retires the service-account key even if token Secrets still have its signature.")
   private boolean ignoreTokenSecrets;
 
+  @Option(
+      names = "--again",
+      description = "Rotates once more, although the command repeats the end of the last rotation.")
+  private boolean again;
+
   private enum Goal {
     Trust,
     Switch,
@@ -80,15 +91,63 @@ final class RotateCluster implements Runnable {
     if (ignoreTokenSecrets) {
       spec.put("ignoreTokenSecrets", true);
     }
-    String name =
-        client.list(KIND).stream()
+    RepeatableOrder order = new RepeatableOrder(terminal, options, client, KIND);
+    List<ObjectNode> rotations = client.list(KIND);
+    Optional<ObjectNode> running =
+        rotations.stream()
             .filter(OperationObjects::isUnfinishedRotation)
-            .min(Comparator.comparing(rotation -> rotation.at("/status/step").isMissingNode()))
-            .map(running -> steer(client, running, spec))
-            .orElseGet(() -> begin(client, MovingObjects.uid(cluster), spec));
-    options
-        .await(terminal, client, KIND, name)
-        .ifPresent(done -> terminal.out().println(describe(done, client)));
+            .min(Comparator.comparing(rotation -> rotation.at("/status/step").isMissingNode()));
+    Optional<ObjectNode> repeated =
+        order
+            .findRecent(rotations, cluster)
+            .filter(last -> !again && couldHaveEnded(last))
+            .filter(last -> running.isEmpty() || wasQueuedBehind(running.get(), last));
+    if (repeated.isPresent()) {
+      order.showAgain(
+          repeated.get(),
+          "Its targets were %s. If you mean another rotation, add --again."
+              .formatted(String.join(", ", targetsOf(repeated.get()))));
+      return;
+    }
+    String name =
+        running
+            .map(found -> steer(order, found, spec))
+            .orElseGet(() -> begin(order, MovingObjects.uid(cluster), spec));
+    order.await(name, done -> describe(done, client));
+  }
+
+  /** Whether this command may have led or followed the rotation to its end. */
+  private boolean couldHaveEnded(ObjectNode rotation) {
+    String reached = rotation.at("/spec/advanceTo").asText();
+    if (!hasNamedKeys(rotation)) {
+      return false;
+    }
+    if (goal != null) {
+      return (goal == Goal.Retire || goal == Goal.Undo) && goal.name().equals(reached);
+    }
+    return reached.equals(CredentialRotationSpec.RETIRE)
+        && (ignoreTokenSecrets
+            ? rotation.at("/spec/ignoreTokenSecrets").asBoolean()
+            : targets != null || targetsOf(rotation).containsAll(CredentialRotationSpec.TARGETS));
+  }
+
+  private static boolean wasQueuedBehind(ObjectNode running, ObjectNode ended) {
+    return !Receipts.has(running)
+        && !Instant.parse(running.at("/metadata/creationTimestamp").asText())
+            .isAfter(Receipts.finishedAt(ended));
+  }
+
+  private boolean hasNamedKeys(ObjectNode rotation) {
+    Map<String, String> supplied = new TreeMap<>();
+    for (JsonNode one : rotation.at("/spec/replacements")) {
+      supplied.put(one.path("target").asText(), one.path("secretName").asText());
+    }
+    return (targets == null || Set.copyOf(targets).equals(Set.copyOf(targetsOf(rotation))))
+        && (replacements.isEmpty() || replacements.equals(supplied));
+  }
+
+  private static List<String> targetsOf(ObjectNode rotation) {
+    return rotation.at("/spec/targets").valueStream().map(JsonNode::asText).toList();
   }
 
   /** The rotation's own message tells which field to set. */
@@ -107,19 +166,20 @@ final class RotateCluster implements Runnable {
     };
   }
 
-  private String steer(OperationClient client, ObjectNode running, ObjectNode spec) {
+  private String steer(RepeatableOrder order, ObjectNode running, ObjectNode spec) {
     String name = MovingObjects.name(running);
-    if (targets != null || !replacements.isEmpty()) {
+    if (!hasNamedKeys(running)) {
       throw new Failure(
           MovingObjects.key(running) + " has not ended, and its targets cannot change.",
           "Leave out --targets and --replacement to go on with it, or end it with --to undo.");
     }
-    client.edit(KIND, name, spec);
+    order.resume(name, spec);
     terminal.out().println(MovingObjects.key(running) + " goes on.");
     return name;
   }
 
-  private String begin(OperationClient client, String clusterUid, ObjectNode spec) {
+  private String begin(RepeatableOrder order, String clusterUid, ObjectNode spec) {
+    OperationClient client = order.client();
     if (goal == Goal.Undo) {
       throw new Failure(
           "Cluster %s/%s has no rotation to undo.".formatted(client.namespace(), client.cluster()),
@@ -133,21 +193,17 @@ final class RotateCluster implements Runnable {
                 .addObject()
                 .put("target", target)
                 .put("secretName", secret));
-    String name = client.nameAt(terminal.clock().instant());
+    String name;
     try {
-      client.create(KIND, name, spec.deepCopy().put("clusterUID", clusterUid));
+      name = order.create(spec.deepCopy().put("clusterUID", clusterUid), Map.of());
     } catch (ApiFailure refusal) {
       if (!refusal.getMessage().contains("spec.clusterUID")) {
         throw refusal;
       }
       // A plane below feature level 3 lacks the field.
-      client.create(KIND, name, spec);
+      name = order.create(spec, Map.of());
     }
-    terminal
-        .out()
-        .printf(
-            "Created %s %s/%s. It goes on without this command.%nIt replaces: %s%n",
-            KIND, client.namespace(), name, String.join(", ", keys));
+    terminal.out().println("It replaces: " + String.join(", ", keys));
     return name;
   }
 }

@@ -44,6 +44,10 @@ public final class OperationOptions {
         .orElseThrow(() -> Management.noCluster(client.namespace(), cluster));
   }
 
+  boolean waits() {
+    return wait;
+  }
+
   /** The object once it is ready; empty if the user does not wait. */
   public Optional<ObjectNode> await(
       Terminal terminal, OperationClient client, String kind, String name) {

@@ -45,6 +45,13 @@ final class RestoreConsent {
     }
   }
 
+  /** Whether a restore's spec has all these options. */
+  boolean isIn(JsonNode spec) {
+    ObjectNode asked = spec.deepCopy();
+    addTo(asked);
+    return asked.equals(spec);
+  }
+
   void addTo(ObjectNode spec) {
     if (originalUid != null) {
       spec.put("originalClusterUID", originalUid);

@@ -5,15 +5,22 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.OperationObjects;
 import io.clusterapi.clusterctl.command.options.OperationOptions;
+import io.clusterapi.clusterctl.command.options.RepeatableOrder;
 import io.clusterapi.clusterctl.command.options.Terminal;
 import io.clusterapi.clusterctl.progress.OperationClient;
+import io.clusterapi.clusterctl.progress.Receipts;
+import io.clusterapi.clusterctl.progress.StatusConditions;
 import io.clusterapi.clusterctl.tree.Ages;
+import io.clusterapi.model.Kinds;
+import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.move.MovingObjects;
+import io.clusterapi.model.waiting.Phrases;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,6 +38,11 @@ final class RestoreSnapshot implements Runnable {
   private static final String BOOTS_DECLARED =
       "  The new Machine boots the declared spec, even if that spec has never worked.";
 
+  /** Marks a restore that was created with --take-over. */
+  private static final String TAKES_OVER = "capi.clusterapi.io/takes-over";
+
+  private static final String AGAIN = "To restore once more, add --again.";
+
   private final Terminal terminal;
 
   @Mixin private OperationOptions options;
@@ -46,6 +58,11 @@ final class RestoreSnapshot implements Runnable {
       names = "--take-over",
       description = "Replaces a running restore, once the new one has passed its checks.")
   private boolean takeOver;
+
+  @Option(
+      names = "--again",
+      description = "Restores once more, although the command repeats the last restore.")
+  private boolean again;
 
   @Option(
       names = "--declared-spec",
@@ -73,39 +90,99 @@ final class RestoreSnapshot implements Runnable {
   public void run() {
     OperationClient client = options.connect(terminal);
     ObjectNode cluster = options.readCluster(client);
+    RepeatableOrder order = new RepeatableOrder(terminal, options, client, KIND);
+    List<ObjectNode> restores = client.list(KIND);
     Optional<ObjectNode> running =
-        client.list(KIND).stream()
+        restores.stream()
             .filter(OperationObjects::isRunningRestore)
             .max(OperationObjects.OLDEST_FIRST);
-    String name =
-        running.isPresent() && !takeOver
-            ? follow(client, running.get())
-            : begin(client, cluster, running);
-    options
-        .await(terminal, client, KIND, name)
-        .ifPresent(done -> terminal.out().println(OperationObjects.describe(done)));
+    Optional<ObjectNode> repeated =
+        order
+            .findRecent(restores, cluster)
+            .filter(last -> !again && running.isEmpty() && isAsked(last))
+            .filter(last -> !declaredSpec || last.at("/spec/useDeclaredSpec").asBoolean());
+    if (running.isPresent() && !replaces(running.get())) {
+      order.await(follow(order, running.get()), OperationObjects::describe);
+    } else if (repeated.isPresent() && checkStillRestored(client, cluster, repeated.get())) {
+      order.showAgain(repeated.get(), AGAIN);
+    } else {
+      order.await(begin(order, cluster, running), OperationObjects::describe);
+    }
   }
 
-  private String follow(OperationClient client, ObjectNode running) {
+  /** Whether the restore has the snapshot, the consent and the waivers that the options name. */
+  private boolean isAsked(ObjectNode restore) {
+    JsonNode spec = restore.path("spec");
+    return (snapshotName == null || snapshotName.equals(spec.path("snapshotName").asText()))
+        && consent.isIn(spec)
+        && spec.path("waive").valueStream().map(JsonNode::asText).toList().containsAll(waived);
+  }
+
+  private boolean replaces(ObjectNode running) {
+    return takeOver && (again || !tookOver(running) || !isAsked(running));
+  }
+
+  private static boolean tookOver(ObjectNode restore) {
+    return restore.at("/metadata/annotations").has(TAKES_OVER);
+  }
+
+  /**
+   * False if all hosts are gone again, so that a new restore destroys nothing.
+   *
+   * @throws Failure if the control plane has failed in another way since the restore
+   */
+  private static boolean checkStillRestored(
+      OperationClient client, ObjectNode cluster, ObjectNode restore) {
+    JsonNode controlPlane =
+        client
+            .api()
+            .get(
+                Kinds.of(KubeadmControlPlane.class).apiVersion(),
+                "KubeadmControlPlane",
+                client.namespace(),
+                cluster.at("/spec/controlPlaneRef/name").asText())
+            .orElse(cluster.objectNode());
+    Optional<String> problem = StatusConditions.problem(controlPlane, "Available");
+    if (problem.isEmpty()) {
+      return true;
+    }
+    if (problem.get().startsWith(Phrases.NO_HOST)) {
+      return false;
+    }
+    String since =
+        StatusConditions.find(controlPlane, "Available").path("lastTransitionTime").asText();
+    if (Instant.parse(since).isAfter(Receipts.finishedAt(restore))) {
+      throw new Failure(
+          "%s has already ended, but the control plane is not available: %s"
+              .formatted(MovingObjects.key(restore), problem.get()),
+          "Nothing has changed. " + AGAIN);
+    }
+    return true;
+  }
+
+  private String follow(RepeatableOrder order, ObjectNode running) {
     String from = running.at("/spec/snapshotName").asText();
     String state =
         "%s is running, from the snapshot %s.".formatted(MovingObjects.key(running), from);
-    List<String> itsWaivers =
-        running.at("/spec/waive").valueStream().map(JsonNode::asText).toList();
-    if ((snapshotName != null && !snapshotName.equals(from)) || !itsWaivers.containsAll(waived)) {
+    if (!isAsked(running)) {
       throw new Failure(
-          state, "Add --take-over to replace it, or omit --snapshot and --waive to follow it.");
+          state, "Add --take-over to replace it, or omit the options that it lacks to follow it.");
     }
-    terminal.out().println(state + " If it is stuck, add --take-over.");
+    ObjectNode fields = running.objectNode();
+    order.resume(
+        MovingObjects.name(running), declaredSpec ? fields.put("useDeclaredSpec", true) : fields);
+    terminal
+        .out()
+        .printf(
+            "%s If it is stuck, add --take-over%s.%n", state, tookOver(running) ? " --again" : "");
     if (declaredSpec) {
-      client.edit(
-          KIND, MovingObjects.name(running), running.objectNode().put("useDeclaredSpec", true));
       terminal.out().println(BOOTS_DECLARED);
     }
     return MovingObjects.name(running);
   }
 
-  private String begin(OperationClient client, ObjectNode cluster, Optional<ObjectNode> running) {
+  private String begin(RepeatableOrder order, ObjectNode cluster, Optional<ObjectNode> running) {
+    OperationClient client = order.client();
     ObjectNode snapshot = chooseSnapshot(client, cluster);
     Instant taken = OperationObjects.takenAt(snapshot);
     PrintWriter out = terminal.out();
@@ -129,7 +206,6 @@ final class RestoreSnapshot implements Runnable {
           "The restore was not confirmed. Nothing has changed.",
           terminal.interactive() ? "" : "Add --yes to begin it.");
     }
-    String name = client.nameAt(terminal.clock().instant());
     ObjectNode spec =
         cluster
             .objectNode()
@@ -141,10 +217,7 @@ final class RestoreSnapshot implements Runnable {
     }
     consent.addTo(spec);
     waived.stream().distinct().forEach(check -> spec.withArrayProperty("waive").add(check));
-    client.create(KIND, name, spec);
-    out.printf(
-        "Created %s %s/%s. It goes on without this command.%n", KIND, client.namespace(), name);
-    return name;
+    return order.create(spec, takeOver ? Map.of(TAKES_OVER, "true") : Map.of());
   }
 
   private ObjectNode chooseSnapshot(OperationClient client, ObjectNode cluster) {

@@ -1,0 +1,91 @@
+package io.clusterapi.clusterctl.command.options;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.clusterctl.OperationObjects;
+import io.clusterapi.clusterctl.progress.OperationClient;
+import io.clusterapi.clusterctl.progress.Receipts;
+import io.clusterapi.model.move.MovingObjects;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Creates and follows a restore or a rotation, and keeps its {@link Receipts receipt}. */
+public record RepeatableOrder(
+    Terminal terminal, OperationOptions options, OperationClient client, String kind) {
+
+  /** The ended order that this command may repeat. */
+  public Optional<ObjectNode> findRecent(List<ObjectNode> orders, ObjectNode cluster) {
+    return Receipts.findRecent(orders, cluster, options.waits(), terminal.clock().instant());
+  }
+
+  /** Returns the new order's name. The receipt is in the same write, whose answer may be lost. */
+  public String create(ObjectNode spec, Map<String, String> annotations) {
+    String name = client.nameAt(terminal.clock().instant());
+    Map<String, String> all = new HashMap<>(annotations);
+    all.put(Receipts.ANNOTATION, Receipts.PENDING);
+    client.create(kind, name, spec, all);
+    terminal
+        .out()
+        .printf(
+            "Created %s %s/%s. It goes on without this command.%n", kind, client.namespace(), name);
+    return name;
+  }
+
+  /** Takes up a running order, and sets these fields of its spec. */
+  public void resume(String name, ObjectNode fields) {
+    if (fields.isEmpty()) {
+      tryToNote(name, Receipts.PENDING);
+    } else {
+      client.edit(kind, name, fields, Map.of(Receipts.ANNOTATION, Receipts.PENDING));
+    }
+  }
+
+  /** Prints the result, if the user waits for it. */
+  public void await(String name, Function<ObjectNode, String> describe) {
+    options
+        .await(terminal, client, kind, name)
+        .ifPresent(
+            done -> {
+              terminal.out().println(describe.apply(done));
+              tryToNote(name, terminal.clock().instant().toString());
+            });
+  }
+
+  /** Answers a repeat with the result of the first command. */
+  public void showAgain(ObjectNode ended, String advice) {
+    terminal
+        .out()
+        .printf(
+            "%s has already ended, at %s.%n%s%nNothing has changed. %s%n",
+            MovingObjects.key(ended),
+            Receipts.finishedAt(ended),
+            OperationObjects.describe(ended),
+            advice);
+    if (options.waits() && Receipts.isPending(ended)) {
+      // A failure counts here. Otherwise a script would succeed for ever without a new order.
+      note(MovingObjects.name(ended), terminal.clock().instant().toString());
+    }
+  }
+
+  /** A user may follow an order without the right to change it. */
+  private void tryToNote(String name, String receipt) {
+    try {
+      note(name, receipt);
+    } catch (Failure failure) {
+      terminal
+          .err()
+          .printf(
+              "Warning: the annotation %s is out of date: %s%n",
+              Receipts.ANNOTATION, failure.getMessage());
+    }
+  }
+
+  private void note(String name, String receipt) {
+    client.edit(
+        kind, name, JsonNodeFactory.instance.objectNode(), Map.of(Receipts.ANNOTATION, receipt));
+  }
+}
