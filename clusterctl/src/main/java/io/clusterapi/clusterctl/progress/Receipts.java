@@ -28,10 +28,10 @@ public final class Receipts {
   /**
    * The Cluster's last successful order, if a command may be a repeat of it.
    *
-   * @param waits whether the command waits. If not, it never misses a result
+   * @param unlimited whether a result that nobody has seen counts at any age
    */
   public static Optional<ObjectNode> findRecent(
-      List<ObjectNode> orders, JsonNode cluster, boolean waits, Instant now) {
+      List<ObjectNode> orders, JsonNode cluster, boolean unlimited, Instant now) {
     String uid = cluster.at("/metadata/uid").asText();
     return orders.stream()
         .filter(order -> order.at("/spec/clusterUID").asText(uid).equals(uid))
@@ -41,7 +41,8 @@ public final class Receipts {
             Comparator.<ObjectNode, Instant>comparing(Receipts::finishedAt)
                 .thenComparing(OperationObjects.OLDEST_FIRST))
         .filter(Receipts::has)
-        .filter(order -> (waits && isPending(order)) || now.isBefore(shownAt(order).plus(LIFE)));
+        .filter(
+            order -> (unlimited && isPending(order)) || now.isBefore(shownAt(order).plus(LIFE)));
   }
 
   /** Whether a command has created or followed the order. */

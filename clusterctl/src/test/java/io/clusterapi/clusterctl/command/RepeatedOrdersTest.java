@@ -21,6 +21,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A repeated command orders no second restore or rotation, but a deliberate command does. */
@@ -65,17 +66,18 @@ class RepeatedOrdersTest extends CommandTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {RESTORE, RETIRE})
-  void afterATimeoutEvenALateRepeatOnlyTellsTheResult(String command) {
+  @CsvSource({RESTORE + ", 72, 1", RETIRE + ", 11, 1", RETIRE + ", 72, 2"})
+  void afterATimeoutOnlyALateRotationIsANewOrder(String command, int hours, int expected) {
     ending = null;
     call(1, command + " --timeout 0");
     finish(orders().get(0), "Completed");
-    now = now.plus(Duration.ofDays(3));
+    now = now.plus(Duration.ofHours(hours));
+    ending = "Completed";
 
     call(0, command);
     call(0, command);
 
-    assertThat(orders()).hasSize(1);
+    assertThat(orders()).hasSize(expected);
   }
 
   @ParameterizedTest

@@ -19,7 +19,9 @@ public record RepeatableOrder(
 
   /** The ended order that this command may repeat. */
   public Optional<ObjectNode> findRecent(List<ObjectNode> orders, ObjectNode cluster) {
-    return Receipts.findRecent(orders, cluster, options.waits(), terminal.clock().instant());
+    // A leaked key must not stay because somebody interrupted a rotation's command months ago.
+    boolean unlimited = options.waits() && kind.equals("EtcdRestore");
+    return Receipts.findRecent(orders, cluster, unlimited, terminal.clock().instant());
   }
 
   /** Returns the new order's name. The receipt is in the same write, whose answer may be lost. */
