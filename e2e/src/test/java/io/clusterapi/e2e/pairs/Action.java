@@ -6,8 +6,8 @@ import java.util.function.BiFunction;
 enum Action {
   SCALE(0, (site, name) -> ClusterErrands.scale(site)),
   UPGRADE(1, (site, name) -> ClusterErrands.upgrade(site)),
-  ROTATE(3, ClusterErrands::rotate),
-  RESTORE(2, ClusterErrands::restore),
+  ROTATE(3, OrderErrand::rotate),
+  RESTORE(2, OrderErrand::restore),
   REMEDIATE(0, (site, name) -> ClusterErrands.remediate(site)),
   MOVE(0, (site, name) -> new MoveErrand(site)),
   RESTORE_PLANE(0, PlaneErrand::new),

@@ -195,10 +195,14 @@ class ArbiterTableTest {
     switch (activity) {
       case Deletion -> site.cluster().delete();
       case Restore -> restore("later");
-      case Repair ->
-          Stream.of(Owner.values())
-              .forEach(
-                  owner -> site.api().delete(CORE, "Machine", NAMESPACE, machines(owner).get(0)));
+      case Repair -> {
+        // No health check replaces a lone control-plane Machine.
+        site.api().delete(CORE, "Machine", NAMESPACE, machines(Owner.C).get(0));
+        Stream.of(Owner.D, Owner.P)
+            .forEach(
+                owner ->
+                    annotate(machines(owner).get(0), "cluster.x-k8s.io/remediate-machine", "''"));
+      }
       case Rotation -> site.order("CredentialRotation", "keys", "targets: [ClusterCA]");
       case Upgrade -> {
         site.upgrades = obstacle == Obstacle.Downgrade ? 0 : 2;
@@ -249,15 +253,17 @@ class ArbiterTableTest {
   }
 
   private void setHook(Owner owner, String value) {
-    for (String machine : machines(owner)) {
-      site.api()
-          .patch(
-              CORE,
-              "Machine",
-              NAMESPACE,
-              machine,
-              yaml("metadata: {annotations: {%s: %s}}".formatted(HOOK, value)));
-    }
+    machines(owner).forEach(machine -> annotate(machine, HOOK, value));
+  }
+
+  private void annotate(String machine, String key, String value) {
+    site.api()
+        .patch(
+            CORE,
+            "Machine",
+            NAMESPACE,
+            machine,
+            yaml("metadata: {annotations: {%s: %s}}".formatted(key, value)));
   }
 
   private void patch(Owner owner, String patch) {

@@ -1,19 +1,10 @@
 package io.clusterapi.e2e.pairs;
 
 import static io.clusterapi.e2e.pairs.Site.NAMESPACE;
-import static io.clusterapi.e2e.pairs.Site.OPERATIONS;
 import static io.clusterapi.e2e.stack.ClassCluster.yaml;
 import static io.clusterapi.e2e.stack.TestCluster.CORE;
-import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.clusterctl.OperationObjects;
 import io.clusterapi.e2e.pairs.Action.Errand;
-import io.clusterapi.e2e.stack.Commands;
-import io.clusterapi.model.order.Orders;
-import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** The actions that change the cluster itself. A deletion of the cluster ends each of them. */
@@ -42,74 +33,6 @@ final class ClusterErrands {
       site.declare();
     }
     return true;
-  }
-
-  static Errand rotate(Site site, String name) {
-    return order(
-        site, "CredentialRotation", name, "targets: [ClusterCA], advanceTo: Retire", "Completed");
-  }
-
-  static Errand restore(Site site, String name) {
-    return order(
-        site,
-        "EtcdRestore",
-        name,
-        "snapshotName: base, destroyControlPlane: true",
-        "Completed",
-        "Abandoned");
-  }
-
-  /** The remedy of a refused order is a new order. An imported one is released. */
-  private static Errand order(Site site, String kind, String name, String spec, String... ends) {
-    int[] tries = {0};
-    AtomicBoolean undone = new AtomicBoolean();
-    return () -> {
-      Optional<ObjectNode> cluster = site.cluster().cluster();
-      Optional<ObjectNode> order = site.find(kind, name + "-" + tries[0]);
-      if (order.isEmpty() && cluster.isPresent()) {
-        site.apply(
-            OPERATIONS,
-            kind,
-            name + "-" + tries[0],
-            "{clusterName: shop, clusterUID: %s, %s}"
-                .formatted(cluster.get().at("/metadata/uid"), spec));
-        return false;
-      }
-      if (order.filter(Orders::isHeld).isPresent() && !site.changingHands) {
-        site.api()
-            .patch(
-                OPERATIONS,
-                kind,
-                NAMESPACE,
-                name + "-" + tries[0],
-                yaml("metadata: {annotations: {%s: null}}".formatted(Orders.HELD)));
-      }
-      if (order.isEmpty() || !order.get().path("status").has("finishedAt")) {
-        return order.isEmpty() && site.deleted;
-      }
-      if (site.deleted
-          || undone.get()
-          || List.of(ends).contains(order.get().at("/status/phase").asText())) {
-        return true;
-      }
-      String refusal = OperationObjects.describe(order.get());
-      System.out.println(kind + " was refused: " + refusal);
-      if (refusal.contains("clusterctl upgrade undo")) {
-        undoUpgrades(site);
-        undone.set(true);
-        return false;
-      }
-      assertThat(++tries[0]).as("refusals of one %s", kind).isLessThan(3);
-      return false;
-    };
-  }
-
-  /** The snapshot is two versions behind. Afterwards the user declares its version in Git too. */
-  private static void undoUpgrades(Site site) {
-    Commands.clusterctl(
-        site.plane.local().kubeconfig(), 0, "upgrade undo shop --snapshot base --yes");
-    site.upgrades = 0;
-    site.stopover = null;
   }
 
   /** A lone control-plane Machine is never remediated, so then a worker is chosen. */

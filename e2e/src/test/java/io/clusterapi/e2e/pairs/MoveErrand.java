@@ -20,7 +20,7 @@ final class MoveErrand implements Action.Errand {
   }
 
   @Override
-  public boolean advance() throws IOException {
+  public boolean advance() throws IOException, InterruptedException {
     if (moved || (command == null && site.changingHands)) {
       return moved;
     }
@@ -31,6 +31,11 @@ final class MoveErrand implements Action.Errand {
       String output = new String(command.getInputStream().readAllBytes(), UTF_8);
       moved = command.exitValue() == 0;
       if (moved) {
+        if (site.habits.contains(Habit.REPEATS)) {
+          Process again = start();
+          again.getInputStream().transferTo(System.out);
+          again.waitFor();
+        }
         site.plane = target;
         site.changingHands = false;
       } else {

@@ -16,14 +16,15 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Every ordered pair of actions on one cluster. The second begins while the first runs. The seed
- * chooses that moment, a class or none, a pool, a hold and crashes. {@code capi.simulation.only} is
- * a pattern for the pairs, such as {@code ROTATE,.*}. {@code capi.simulation.triples} asks for runs
- * of three actions instead, each with a seed of its own.
+ * chooses that moment, a class or none, a pool, a hold, crashes and each {@link Habit}. {@code
+ * capi.simulation.only} is a pattern for the pairs, such as {@code ROTATE,.*}. {@code
+ * capi.simulation.triples} asks for runs of three actions instead, each with a seed of its own.
  */
 @Tag("ci")
 @Tag("simulated")
 class PairsTest {
   private static final List<Action> ALL = List.of(Action.values());
+  private static final String ONLY = System.getProperty("capi.simulation.only", ".*");
 
   static Stream<Arguments> stories() {
     int triples = Integer.getInteger("capi.simulation.triples", 0);
@@ -31,14 +32,14 @@ class PairsTest {
         ? pairs().map(pair -> Arguments.of(pair, Settings.turningSeed()))
         : LongStream.range(0, triples)
             .map(run -> Settings.seed() + run)
+            .filter(seed -> name(chooseThree(seed)).matches(ONLY))
             .mapToObj(seed -> Arguments.of(chooseThree(seed), seed));
   }
 
   private static Stream<List<Action>> pairs() {
-    String only = System.getProperty("capi.simulation.only", ".*");
     return ALL.stream()
         .flatMap(first -> ALL.stream().map(second -> List.of(first, second)))
-        .filter(pair -> isInShare(pair) && name(pair).matches(only));
+        .filter(pair -> isInShare(pair) && name(pair).matches(ONLY));
   }
 
   private static List<Action> chooseThree(long seed) {

@@ -62,6 +62,8 @@ final class Site implements AutoCloseable {
   /** The hosts that a lost plane made after its backup, and that the user removed. */
   final Set<String> removedHosts = new HashSet<>();
 
+  Set<Habit> habits = Set.of();
+  Random random;
   Stack plane;
   int controlPlane;
   int workers = 1;

@@ -55,17 +55,19 @@ final class Story {
   }
 
   void run(List<Action> actions) throws Exception {
+    site.random = random;
+    site.habits = Habit.choose(random);
+    System.out.println("The user's habits: " + site.habits);
     prepare();
-    for (Action action : actions) {
-      errands.add(action.begin(site, "order-" + errands.size()));
+    if (site.habits.contains(Habit.BREAKS_THE_BOOT)) {
+      errands.add(new BrokenEdit(site));
+      giveHeadStart();
+    }
+    for (int i = 0; i < actions.size(); i++) {
+      errands.add(actions.get(i).begin(site, "order-" + i));
       advance();
-      // Short head starts are the likelier, since most steps of an action come early.
-      double share = Math.pow(random.nextDouble(), 2);
-      Instant next = Instant.now().plusMillis((long) (share * LONGEST_HEAD_START.toMillis()));
-      while (errands.size() < actions.size() && Instant.now().isBefore(next)) {
-        pass(
-            next.isBefore(Instant.now().plus(LOOK)) ? Duration.between(Instant.now(), next) : LOOK);
-        advance();
+      if (i < actions.size() - 1) {
+        giveHeadStart();
       }
     }
     finish();
@@ -74,6 +76,16 @@ final class Story {
       done.add(Action.RESTORE);
     }
     judge(done);
+  }
+
+  /** Short head starts are the likelier, since most steps of an action come early. */
+  private void giveHeadStart() throws Exception {
+    double share = Math.pow(random.nextDouble(), 2);
+    Instant next = Instant.now().plusMillis((long) (share * LONGEST_HEAD_START.toMillis()));
+    while (Instant.now().isBefore(next)) {
+      pass(next.isBefore(Instant.now().plus(LOOK)) ? Duration.between(Instant.now(), next) : LOOK);
+      advance();
+    }
   }
 
   private void prepare() throws Exception {
@@ -223,8 +235,9 @@ final class Story {
         .as("no Machine ends without a cause")
         .hasSizeLessThanOrEqualTo(
             actions.stream()
-                .mapToInt(action -> action == Action.REMEDIATE ? 1 : action.rounds * machines)
-                .sum());
+                    .mapToInt(action -> action == Action.REMEDIATE ? 1 : action.rounds * machines)
+                    .sum()
+                + (site.habits.contains(Habit.BREAKS_THE_BOOT) ? 1 : 0));
     if (!actions.contains(Action.RESTORE) && random.nextInt(4) == 0) {
       // A cluster with a readable snapshot can be brought back.
       errands.add(Action.RESTORE.begin(site, "last"));

@@ -123,6 +123,9 @@ class RestoreSafetyTest {
             NAMESPACE,
             "lost-control-plane",
             patch);
+    await()
+        .until(() -> newestRestore(cluster).path("status").toString().contains("--declared-spec"));
+    restore(cluster, 0, " --wait=false --declared-spec");
 
     await().atMost(Settings.patience()).ignoreExceptions().until(workload::ready);
     await()
