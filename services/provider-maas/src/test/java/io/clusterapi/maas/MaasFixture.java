@@ -29,6 +29,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -105,6 +106,20 @@ final class MaasFixture implements ProviderFixture {
     MaasCluster cluster = cluster();
     cluster.getSpec().failureDomains = List.of("default", "az2", "az3");
     return Optional.of(List.of(cluster, template()));
+  }
+
+  @Override
+  public Optional<Zones> zones() {
+    List<HasMetadata> pinned = overFailureDomains().orElseThrow();
+    ((MaasMachineTemplate) pinned.get(1)).getSpec().template.spec.failureDomain = "az2";
+    return Optional.of(new Zones(this::zoneOf, Map.of("a template with a zone", pinned)));
+  }
+
+  private String zoneOf(ProviderRun run, String machine) {
+    String id = run.machineParts(machine).get(PartKinds.KEY_MACHINE).id();
+    return new JsonObject(send(run, "GET", "machines/" + id + "/", ""))
+        .getJsonObject("zone")
+        .getString("name");
   }
 
   static MaasCluster cluster() {

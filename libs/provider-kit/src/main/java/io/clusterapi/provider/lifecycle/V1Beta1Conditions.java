@@ -47,6 +47,15 @@ public final class V1Beta1Conditions {
         .orElseGet(() -> remove(BootWatch.CONDITION));
   }
 
+  /** Shows {@link HostPlacement#warning} for as long as it applies. */
+  public V1Beta1Conditions reportPlacement(HostRequest request, String zone) {
+    return HostPlacement.warning(request, zone)
+        .map(
+            message ->
+                isFalse(HostPlacement.CONDITION, Severity.Warning, HostPlacement.REASON, message))
+        .orElseGet(() -> remove(HostPlacement.CONDITION));
+  }
+
   public V1Beta1Conditions remove(String type) {
     conditions.removeIf(condition -> condition.type.equals(type));
     return this;

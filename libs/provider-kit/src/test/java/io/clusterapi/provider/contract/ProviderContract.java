@@ -121,6 +121,16 @@ public abstract class ProviderContract {
         .toList();
   }
 
+  @TestFactory
+  List<DynamicTest> aSecondApplyOfTheUsersFileChangesNothing() {
+    return new DeclarationCases(fixture, cases).secondApplies();
+  }
+
+  @TestFactory
+  List<DynamicTest> noHostIsOutsideItsFailureDomainInSilence() {
+    return new DeclarationCases(fixture, cases).placements();
+  }
+
   @Test
   void aMachineWithAProviderIdGetsNoSecondHost() {
     ProviderRun run = cases.run(fixture.declared());

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 
 /** The provider-specific part of {@link ProviderContract}. */
 public interface ProviderFixture extends AutoCloseable {
@@ -44,6 +45,27 @@ public interface ProviderFixture extends AutoCloseable {
    */
   default Optional<List<HasMetadata>> overFailureDomains() {
     return Optional.empty();
+  }
+
+  /** The zones of {@link #overFailureDomains}; empty if the cloud itself knows none. */
+  default Optional<Zones> zones() {
+    return Optional.empty();
+  }
+
+  /**
+   * @param ofHost asks the simulated cloud for the failure domain of a Machine's host
+   * @param pinned by the case's name: objects like {@link #overFailureDomains}, whose machine
+   *     template fits only one failure domain
+   */
+  record Zones(
+      BiFunction<ProviderRun, String, String> ofHost, Map<String, List<HasMetadata>> pinned) {}
+
+  /**
+   * By the case's name: objects like {@link #declared} that set fields which the provider also
+   * writes.
+   */
+  default Map<String, List<HasMetadata>> furtherFiles() {
+    return Map.of();
   }
 
   /**

@@ -3,6 +3,8 @@ package io.clusterapi.maas.lifecycle;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.provider.boot.BootFailure;
 import io.clusterapi.provider.boot.BootWatch;
+import io.clusterapi.provider.lifecycle.HostPlacement;
+import io.clusterapi.provider.lifecycle.HostRequest;
 import io.clusterapi.provider.part.Parts;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -62,6 +64,16 @@ final class MaasConditions {
     }
     conditions =
         conditions.stream().filter(other -> !other.getType().equals(BootWatch.CONDITION)).toList();
+    return this;
+  }
+
+  /** Shows {@link HostPlacement#warning} for as long as it applies. */
+  MaasConditions reportPlacement(HostRequest request, String zone) {
+    Optional<String> warning = HostPlacement.warning(request, zone);
+    if (warning.isPresent()) {
+      return isFalse(HostPlacement.CONDITION, HostPlacement.REASON, warning.get());
+    }
+    conditions = Conditions.remove(conditions, HostPlacement.CONDITION);
     return this;
   }
 

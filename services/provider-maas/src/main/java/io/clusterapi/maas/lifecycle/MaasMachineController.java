@@ -87,6 +87,8 @@ public final class MaasMachineController
     Optional<PartState> host = plan.parts().part(PartKinds.KEY_MACHINE);
     host.filter(part -> part.id() != null).ifPresent(part -> observations(object, part));
     host.ifPresent(part -> deployed(object, conditions, part, BootWatch.failure(plan.parts())));
+    conditions.reportPlacement(
+        context.request(), host.map(part -> part.attribute("zone")).orElse(""));
     if (context.request().controlPlane()) {
       attached(object, conditions, context);
     }
