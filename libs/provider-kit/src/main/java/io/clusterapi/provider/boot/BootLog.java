@@ -34,7 +34,14 @@ public final class BootLog {
       Pattern.compile(
           "\\[WARNING]: (?:Failed to run (?:bootcmd )?module ([\\w-]{1,40})|Running module ([\\w-]{1,40}) .*failed)");
   private static final Pattern UNREADABLE =
-      Pattern.compile("\\[WARNING]: Failed (?:loading yaml blob|to render jinja)");
+      Pattern.compile("\\[WARNING]: Failed loading yaml blob");
+  private static final String JINJA = "[WARNING]: Ignoring jinja template for";
+  private static final Pattern BOOTHOOK =
+      Pattern.compile("\\[WARNING]: Boothooks script .*execution error");
+
+  /** The AWS provider's boothook prints these lines. A secret that it leaves does no harm. */
+  private static final Pattern DOWNLOAD =
+      Pattern.compile("^bootstrap data: (?!secret \\d+ is left)");
 
   private BootLog() {}
 
@@ -44,7 +51,9 @@ public final class BootLog {
    */
   public static Optional<BootFailure> failure(String log) {
     List<String> lines = lines(log);
-    return kubeadmFailure(lines).or(() -> cloudInitFailure(lines));
+    return kubeadmFailure(lines)
+        .or(() -> lostBootstrapData(lines))
+        .or(() -> cloudInitFailure(lines));
   }
 
   /** The last lines without secrets, for a failure that is known from another source. */
@@ -85,6 +94,35 @@ public final class BootLog {
 
   private static boolean endsKubeadm(String line) {
     return line.startsWith(KUBEADM_END) || MODULE.matcher(line).find();
+  }
+
+  /**
+   * cloud-init only warns in these cases. If kubeadm has started, the data has arrived after all.
+   */
+  private static Optional<BootFailure> lostBootstrapData(List<String> lines) {
+    if (lines.stream().anyMatch(line -> line.startsWith("[preflight]"))) {
+      return Optional.empty();
+    }
+    for (int i = 0; i < lines.size(); i++) {
+      String line = lines.get(i);
+      if (line.contains(JINJA)) {
+        // The warning may quote the user data.
+        return Optional.of(
+            new BootFailure("cloud-init's rendering of the Jinja in the user data", List.of()));
+      }
+      if (UNREADABLE.matcher(line).find()) {
+        // That failure came first, and the next lines quote the user data.
+        break;
+      }
+      if (DOWNLOAD.matcher(line).find()) {
+        return Optional.of(
+            new BootFailure("The download of the bootstrap data", shown(lines, i + 1)));
+      }
+      if (BOOTHOOK.matcher(line).find()) {
+        return Optional.of(new BootFailure("A boothook of cloud-init", shown(lines, i + 1)));
+      }
+    }
+    return Optional.empty();
   }
 
   private static Optional<BootFailure> cloudInitFailure(List<String> lines) {

@@ -57,6 +57,7 @@ class BootLogTest {
             BootLog.failure(
                 """
                 x - util.py[WARNING]: failed stage init
+                bootstrap data: secret 1 is left for the provider to delete
                 [WARNING SystemVerification]: missing optional cgroups: hugetlb
                 This node has joined the cluster:
                 """))
@@ -118,5 +119,28 @@ class BootLogTest {
     List<String> lines = BootLog.failure(log + RUNCMD_FAILED).orElseThrow().lastLines();
 
     assertThat(lines).hasSize(6).allSatisfy(line -> assertThat(line).hasSizeLessThan(310));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "bootstrap data: cannot read secret 0 of 2 | The download of the bootstrap data",
+        "x - util.py[WARNING]: Boothooks script /var/lib/cloud/part-001 execution error | A boothook of cloud-init",
+        "x - jinja_template.py[WARNING]: Ignoring jinja template for part-001: no ds | cloud-init's rendering of the Jinja in the user data"
+      })
+  void lostBootstrapDataIsAFailureUnlessKubeadmStarts(String line, String step) {
+    assertThat(BootLog.failure(line).map(BootFailure::step)).contains(step);
+    assertThat(BootLog.failure(line + "\n[preflight] Running pre-flight checks")).isEmpty();
+  }
+
+  @Test
+  void aJinjaErrorDoesNotQuoteTheUserData() {
+    assertThat(
+            BootLog.failure("[WARNING]: Ignoring jinja template for part-001. line 4: {{ hunter2")
+                .orElseThrow()
+                .lastLines())
+        .isEmpty();
   }
 }
