@@ -159,4 +159,18 @@ class ClusterOnSimulatorTest extends MaasOnSimulator {
         .singleElement()
         .satisfies(entry -> assertThat(entry.tags()).containsEntry("owner", "someone-else"));
   }
+
+  /** MAAS takes everything after the first dot for the domain. */
+  @Test
+  void aDotInTheClustersNameDoesNotChangeTheDomain() {
+    MaasCluster cluster = MaasFixture.cluster();
+    cluster.getMetadata().setUid("uid");
+    String name = MaasNames.apiServer("shop.eu", cluster);
+    assertThat(name).matches("shop-eu-\\w{6}\\.maas\\.example\\.internal");
+
+    String inUse = name.replace("shop-", "shop.");
+    cluster.getSpec().controlPlaneEndpoint = new MaasClusterSpec.ControlPlaneEndpoint();
+    cluster.getSpec().controlPlaneEndpoint.host = inUse;
+    assertThat(MaasNames.apiServer("shop.eu", cluster)).isEqualTo(inUse);
+  }
 }

@@ -115,6 +115,25 @@ final class MaasFixture implements ProviderFixture {
     return Optional.of(new Zones(this::zoneOf, Map.of("a template with a zone", pinned)));
   }
 
+  @Override
+  public Map<String, List<HasMetadata>> furtherFiles() {
+    return Map.of(
+        "an empty endpoint",
+        withEndpoint("", 0),
+        "a port alone",
+        withEndpoint("", 7443),
+        "an own endpoint",
+        withEndpoint("api.example.internal", 7443));
+  }
+
+  private static List<HasMetadata> withEndpoint(String host, int port) {
+    MaasCluster cluster = cluster();
+    cluster.getSpec().controlPlaneEndpoint = new MaasClusterSpec.ControlPlaneEndpoint();
+    cluster.getSpec().controlPlaneEndpoint.host = host;
+    cluster.getSpec().controlPlaneEndpoint.port = port;
+    return List.of(cluster, template());
+  }
+
   private String zoneOf(ProviderRun run, String machine) {
     String id = run.machineParts(machine).get(PartKinds.KEY_MACHINE).id();
     return new JsonObject(send(run, "GET", "machines/" + id + "/", ""))

@@ -7,6 +7,9 @@ import static io.clusterapi.model.admission.Objects.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.move.MovingObjects;
+import io.clusterapi.model.move.UpstreamLayout;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -86,5 +89,16 @@ class MaasRulesTest {
     assertThat(refusals(valid("MaasCluster"), cluster)).isEmpty();
     assertThat(refusals(cluster, with(cluster, "spec.controlPlaneEndpoint.port", "8443")))
         .hasSize(1);
+  }
+
+  @Test
+  void theFailureDomainsOfAnOlderUpstreamArriveAsAList() {
+    MovingObjects objects =
+        new MovingObjects(
+            List.of(
+                with("MaasCluster", "status", "{failureDomains: {hall-2: {controlPlane: true}}}")));
+    UpstreamLayout.all().forEach(layout -> layout.arrive(objects));
+    assertThat(objects.all().get(0).at("/status/failureDomains").toString())
+        .isEqualTo("[{\"name\":\"hall-2\",\"controlPlane\":true}]");
   }
 }

@@ -181,7 +181,7 @@ final class MachineDriver extends DescribedDriver {
           Category.INVALID,
           "",
           ("The bootstrap data in Secret %s has the format ignition, and MAAS deploys only with"
-                  + " cloud-init: set format to cloud-config in the KubeadmConfig")
+                  + " cloud-init: set format to cloud-config in the KubeadmControlPlane or KubeadmConfigTemplate, and replace the Machine")
               .formatted(host.secret()));
     }
   }

@@ -22,6 +22,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -124,12 +125,15 @@ public final class MaasClusterController extends InfraClusterController<MaasClus
     if (name != null) {
       status.network = new MaasClusterStatus.Network();
       status.network.dnsName = name;
-      spec.controlPlaneEndpoint = new MaasClusterSpec.ControlPlaneEndpoint();
-      spec.controlPlaneEndpoint.host = name;
-      spec.controlPlaneEndpoint.port =
-          cluster.getApiServerPort() == null
-              ? InfraContract.DEFAULT_PORT
-              : cluster.getApiServerPort();
+      if (spec.controlPlaneEndpoint == null) {
+        spec.controlPlaneEndpoint = new MaasClusterSpec.ControlPlaneEndpoint();
+      }
+      MaasClusterSpec.ControlPlaneEndpoint endpoint = spec.controlPlaneEndpoint;
+      endpoint.host = name;
+      if (endpoint.port == null || endpoint.port == 0) {
+        endpoint.port =
+            Objects.requireNonNullElse(cluster.getApiServerPort(), InfraContract.DEFAULT_PORT);
+      }
     }
     status.ready = true;
     status.initialization = new MaasClusterStatus.Initialization();

@@ -18,7 +18,11 @@ public final class MaasNames {
     String suffix = ChildNames.suffix(SUFFIX, object.getMetadata().getUid(), "api-server");
     int room = LONGEST_LABEL - SUFFIX - 1;
     String head = cluster.length() <= room ? cluster : cluster.substring(0, room);
-    return head + "-" + suffix + "." + object.getSpec().dnsDomain;
+    String tail = "-" + suffix + "." + object.getSpec().dnsDomain;
+    // MAAS takes everything after the first dot for the domain. An endpoint in use keeps its dots.
+    var endpoint = object.getSpec().controlPlaneEndpoint;
+    boolean inUse = endpoint != null && (head + tail).equals(endpoint.host);
+    return (inUse ? head : head.replace('.', '-')) + tail;
   }
 
   public static String providerId(String zone, String systemId) {

@@ -15,6 +15,21 @@ final class MaasClusterRules implements Rules {
   private static final Pattern DOMAIN =
       Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)*");
 
+  /** An empty host and the port 0 leave the choice to the provider, also in a later write. */
+  @Override
+  public void applyDefaults(ObjectNode object, Optional<ObjectNode> existing) {
+    JsonNode stored = existing.map(old -> old.at("/spec/controlPlaneEndpoint")).orElse(null);
+    if (stored != null
+        && !stored.path("host").asText().isEmpty()
+        && object.at("/spec/controlPlaneEndpoint") instanceof ObjectNode endpoint
+        && endpoint.path("host").asText().isEmpty()) {
+      endpoint.set("host", stored.get("host"));
+      if (endpoint.path("port").asInt() == 0) {
+        endpoint.set("port", stored.get("port"));
+      }
+    }
+  }
+
   @Override
   public void validate(ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
     check(object.path("spec"), "spec", problems);

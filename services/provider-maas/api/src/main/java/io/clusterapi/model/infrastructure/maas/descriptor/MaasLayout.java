@@ -1,5 +1,6 @@
 package io.clusterapi.model.infrastructure.maas.descriptor;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.move.MovingObjects;
 import io.clusterapi.model.move.UpstreamLayout;
@@ -11,6 +12,21 @@ final class MaasLayout implements UpstreamLayout {
   @Override
   public String clusterKind() {
     return "MaasCluster";
+  }
+
+  /** Before its version 0.9, upstream keeps the failure domains in a map by name. */
+  @Override
+  public void arrive(MovingObjects objects) {
+    for (ObjectNode cluster : objects.ofKind(clusterKind())) {
+      if (cluster.at("/status/failureDomains") instanceof ObjectNode byName) {
+        ArrayNode list = cluster.withObjectProperty("status").putArray("failureDomains");
+        byName.forEachEntry(
+            (name, domain) ->
+                list.addObject()
+                    .put("name", name)
+                    .put("controlPlane", domain.path("controlPlane").asBoolean()));
+      }
+    }
   }
 
   @Override
