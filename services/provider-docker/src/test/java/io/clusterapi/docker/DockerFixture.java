@@ -8,6 +8,7 @@ import io.clusterapi.docker.cloud.DockerSettings;
 import io.clusterapi.docker.cloud.Subnet;
 import io.clusterapi.docker.engine.Engine;
 import io.clusterapi.docker.planning.PartKinds;
+import io.clusterapi.model.core.APIEndpoint;
 import io.clusterapi.model.core.FailureDomain;
 import io.clusterapi.model.infrastructure.docker.DevCluster;
 import io.clusterapi.model.infrastructure.docker.DevClusterSpec;
@@ -110,6 +111,14 @@ final class DockerFixture implements PoolFixture {
     cluster.getSpec().backend.docker.failureDomains =
         Stream.of("fd1", "fd2", "fd3").map(DockerFixture::failureDomain).toList();
     return Optional.of(List.of(cluster, template()));
+  }
+
+  @Override
+  public Map<String, List<HasMetadata>> furtherFiles() {
+    DevCluster cluster = cluster();
+    cluster.getSpec().controlPlaneEndpoint = new APIEndpoint();
+    cluster.getSpec().controlPlaneEndpoint.port = 7443;
+    return Map.of("a port alone", List.of(cluster, template()));
   }
 
   private static FailureDomain failureDomain(String name) {

@@ -6,7 +6,7 @@ public final class UnusableBootstrapData extends RuntimeException {
 
   UnusableBootstrapData(String problem) {
     super(
-        "The node image has no cloud-init, and the bootstrap data %s: remove that from the KubeadmConfig, or use an image with cloud-init (./capi node-image)"
+        "The node image has no cloud-init, and the bootstrap data %s: remove that from the KubeadmControlPlane or KubeadmConfigTemplate, or use an image with cloud-init (./capi node-image). Then replace the Machine"
             .formatted(problem));
   }
 }

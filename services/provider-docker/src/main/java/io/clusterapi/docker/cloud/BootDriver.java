@@ -105,7 +105,7 @@ final class BootDriver implements PartDriver {
       throw OperationFailure.terminal(
           BootFailure.REASON,
           "The bootstrap data has the format ignition, and a container has no Ignition: set format to"
-              + " cloud-config in the KubeadmConfig");
+              + " cloud-config in the KubeadmControlPlane or KubeadmConfigTemplate, and replace the Machine");
     }
   }
 

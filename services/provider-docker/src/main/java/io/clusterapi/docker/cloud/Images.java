@@ -35,7 +35,7 @@ final class Images {
     if (container.version().isEmpty() && settings.nodeImage().contains(VERSION)) {
       throw EngineFailures.of(
           Category.INVALID,
-          "The Machine has no spec.version, which chooses the image: set it, or set"
+          "The Machine has no spec.version, which chooses the image: replace it by a Machine with a version, or set"
               + " spec.backend.docker.customImage in a new template");
     }
     // A tag cannot contain the plus sign of a version's build.

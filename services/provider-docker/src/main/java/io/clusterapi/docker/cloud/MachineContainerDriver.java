@@ -141,7 +141,19 @@ final class MachineContainerDriver extends ContainerDriver {
     return Sighting.broken(
         id,
         "ContainerStopped",
-        "Container %s is %s: start it again, or delete the Machine"
-            .formatted(container.path("Names").path(0).asText().replaceFirst("^/", ""), state));
+        "Container %s is %s: %s"
+            .formatted(
+                container.path("Names").path(0).asText().replaceFirst("^/", ""),
+                state,
+                remedy(state)));
+  }
+
+  /** An engine starts neither a paused nor a dead container. */
+  private static String remedy(String state) {
+    return switch (state) {
+      case "paused" -> "unpause it, or delete the Machine";
+      case "dead" -> "delete the Machine";
+      default -> "start it again, or delete the Machine";
+    };
   }
 }
