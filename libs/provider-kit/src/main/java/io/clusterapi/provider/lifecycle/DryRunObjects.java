@@ -81,7 +81,8 @@ public final class DryRunObjects {
             parts ->
                 controller
                     .refusal(object)
-                    .or(() -> controller.refusal(object, cluster, snapshot))));
+                    .or(() -> controller.refusal(object, cluster, snapshot))
+                    .or(() -> controller.conflict(object, context))));
   }
 
   private static <M extends HasMetadata, T extends HasMetadata> Optional<M> cloneTemplate(

@@ -21,7 +21,9 @@ import io.clusterapi.provider.part.PartGraph;
 import io.clusterapi.provider.part.PartOwner;
 import io.clusterapi.provider.part.PartPlan;
 import io.clusterapi.provider.part.PartSituation;
+import io.clusterapi.provider.part.PartState;
 import io.clusterapi.provider.part.Parts;
+import io.clusterapi.provider.part.RevisedRemovals;
 import io.clusterapi.provider.part.Sighting;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -94,6 +96,21 @@ public abstract class InfraMachineController<
    */
   protected Optional<String> refusal(M object, C cluster, ClusterSnapshot snapshot) {
     return Optional.empty();
+  }
+
+  /**
+   * Why the machine's fields cannot work in its failure domain, in one sentence. Asked until a part
+   * of the host exists.
+   */
+  protected Optional<String> conflict(M object, HostContext<C> context) {
+    return Optional.empty();
+  }
+
+  /**
+   * The parameters for a deletion that waits. A provider puts in the fields that steer a deletion.
+   */
+  protected String removalParameters(M object, PartState part) {
+    return part.parameters();
   }
 
   protected abstract DesiredParts desired(M object, HostContext<C> context, Parts parts);
@@ -206,6 +223,12 @@ public abstract class InfraMachineController<
         reportWaiting(object, NOT_PERMITTED, forbidden.get(), snapshot);
         return plan.build();
       }
+      Optional<String> conflict =
+          conflict(object, context(infrastructure.orElseThrow(), request.get(), snapshot));
+      if (conflict.isPresent()) {
+        reportWaiting(object, NOT_SUPPORTED, conflict.get(), snapshot);
+        return plan.build();
+      }
       boolean isNew = remembered.parts().isEmpty();
       if (isNew
           && !InfraContract.providerId(object).isEmpty()
@@ -253,12 +276,7 @@ public abstract class InfraMachineController<
           Note.of(
               LifecycleReason.FinalizerAdded, "The provider takes charge of its cloud resources"));
     }
-    HostContext<C> context =
-        new HostContext<>(
-            cluster,
-            snapshot.memory(cluster, Parts.class).orElse(Parts.NONE),
-            request,
-            snapshot.cluster());
+    HostContext<C> context = context(cluster, request, snapshot);
     if (!claim(object, context, remembered, snapshot, plan)) {
       return plan.build();
     }
@@ -284,6 +302,11 @@ public abstract class InfraMachineController<
     return plan.build();
   }
 
+  private HostContext<C> context(C cluster, HostRequest request, ClusterSnapshot snapshot) {
+    Parts parts = snapshot.memory(cluster, Parts.class).orElse(Parts.NONE);
+    return new HostContext<>(cluster, parts, request, snapshot.cluster());
+  }
+
   private ResourcePlan<M> remove(M object, ClusterSnapshot snapshot, ResourcePlan.Builder<M> plan) {
     if (!Marks.hasFinalizer(object, finalizer())) {
       return plan.build();
@@ -300,8 +323,14 @@ public abstract class InfraMachineController<
       return plan.build();
     }
     if (infrastructure.isPresent() && remembered.removable()) {
+      RevisedRemovals revised =
+          RevisedRemovals.of(
+              remembered,
+              snapshot.operations(object.getMetadata().getUid()),
+              part -> removalParameters(object, part));
+      plan.effects(revised.effects());
       PartPlan parts =
-          graph(object, account(object, infrastructure.get(), snapshot), remembered, snapshot)
+          graph(object, account(object, infrastructure.get(), snapshot), revised.parts(), snapshot)
               .remove();
       plan.effects(parts.effects());
       parts.wakeAt().ifPresent(plan::wakeAt);
