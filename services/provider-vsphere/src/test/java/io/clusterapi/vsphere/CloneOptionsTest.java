@@ -4,6 +4,7 @@ import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.infrastructure.vsphere.VSphereMachine;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachineSpec;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachineTemplate;
 import io.clusterapi.model.infrastructure.vsphere.VSphereNetworkSpec;
@@ -13,6 +14,7 @@ import io.clusterapi.model.infrastructure.vsphere.VirtualMachineCloneSpec.Resour
 import io.clusterapi.model.infrastructure.vsphere.VirtualMachineCloneSpec.Shares;
 import io.clusterapi.provider.contract.OnSimulator;
 import io.clusterapi.provider.contract.ProviderRun;
+import io.clusterapi.simulator.cloud.Fault;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -20,6 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Optional settings of a clone, as vCenter shows them afterwards. */
 class CloneOptionsTest extends OnSimulator<VSphereFixture> {
@@ -296,5 +300,81 @@ class CloneOptionsTest extends OnSimulator<VSphereFixture> {
         .containsSubsequence("<vgpu>grid_t4-1a</vgpu>", "<vgpu>grid_t4-1a</vgpu>");
     assertThat(shown("config.hardware.device")).isEqualTo(devices);
     run.delete();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Datacenter:datacenter-2, Folder:group-v52, Network:network-46",
+    "datacenter-2, group-v52, network-46",
+    "dc-1, red, Guest*"
+  })
+  void aReferenceOrAPatternStandsForItsObject(String datacenter, String folder, String network) {
+    ProviderRun run =
+        asked(
+            spec -> {
+              spec.datacenter = datacenter;
+              spec.folder = folder;
+              spec.network.devices.get(0).networkName = network;
+            });
+    run.until("it is provisioned", () -> run.provisioned("w-0"));
+    assertThat(shown("parent")).contains("group-v52");
+    assertThat(shown("config.hardware.device")).contains("<deviceName>Guest Network<");
+  }
+
+  @Test
+  void aCardJoinsASegmentOfNsx() {
+    ProviderRun run = asked(spec -> spec.network.devices.get(0).networkName = "Overlay Segment");
+    run.until("it is provisioned", () -> run.provisioned("w-0"));
+    assertThat(shown("config.hardware.device")).contains("<opaqueNetworkId>47474747-");
+  }
+
+  @Test
+  void aDeviceWithDhcp6AloneGetsAnAddress() {
+    ProviderRun run =
+        asked(
+            spec -> {
+              spec.network.devices.get(0).dhcp4 = false;
+              spec.network.devices.get(0).dhcp6 = true;
+            });
+    run.until("it is provisioned", () -> run.provisioned("w-0"));
+    assertThat(run.machine("w-0").getAddresses().get(0).getAddress()).startsWith("fd20:");
+  }
+
+  @Test
+  void anAddressThatNoOtherHostReachesIsNotReported() {
+    ProviderRun run =
+        asked(
+            spec -> {
+              spec.network.devices.get(0).dhcp4 = false;
+              spec.network.devices.get(0).ipAddrs =
+                  List.of(
+                      "0.0.0.0/8",
+                      "127.0.1.1/8",
+                      "::1/128",
+                      "224.0.0.9/24",
+                      "ff02::9/16",
+                      "FE80::7/64",
+                      "10.7.0.7/24");
+            });
+    run.until("it is provisioned", () -> run.provisioned("w-0"));
+    assertThat(run.machine("w-0").getAddresses())
+        .extracting(one -> one.getAddress())
+        .containsExactly("10.7.0.7", "w-0");
+  }
+
+  @Test
+  void anotherPowerOffModeEndsADeletionThatWaitsForTheGuest() {
+    ProviderRun run = asked(spec -> spec.powerOffMode = "soft");
+    run.until("it is provisioned", () -> run.provisioned("w-0"));
+    faults(fault("vsphere:ShutdownGuest", Fault.Kind.ERROR, 1, 0));
+    run.deprovision("w-0");
+    untilSaid(run, "ShutdownGuest");
+    assertThat(live()).hasSize(1);
+
+    run.edit(run.object(VSphereMachine.class, "w-0"), next -> next.getSpec().powerOffMode = "hard");
+
+    run.until("it is gone", () -> run.machines().isEmpty());
+    assertThat(live()).isEmpty();
+    assertThat(run.snapshot().operations()).isEmpty();
   }
 }

@@ -12,8 +12,14 @@ import io.clusterapi.model.infrastructure.vsphere.VSphereDeploymentZone;
 import io.clusterapi.model.infrastructure.vsphere.VSphereDeploymentZoneSpec;
 import io.clusterapi.model.infrastructure.vsphere.VSphereFailureDomain;
 import io.clusterapi.model.infrastructure.vsphere.VSphereFailureDomainSpec;
+import io.clusterapi.model.infrastructure.vsphere.VSphereMachineTemplate;
 import io.clusterapi.provider.contract.OnSimulator;
 import io.clusterapi.provider.contract.ProviderRun;
+import io.clusterapi.provider.lifecycle.Marks;
+import io.clusterapi.provider.part.PartState;
+import io.clusterapi.provider.part.Parts;
+import io.clusterapi.provider.part.Sighting;
+import io.clusterapi.vsphere.planning.DeploymentZones;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import java.time.Duration;
@@ -24,13 +30,15 @@ import org.junit.jupiter.api.Test;
 
 /** Deployment zones, from their declaration to the hosts of machines. */
 class FailureDomainsTest extends OnSimulator<VSphereFixture> {
+  private final VSphereMachineTemplate template = VSphereFixture.template();
+
   FailureDomainsTest() {
     super(new VSphereFixture());
   }
 
   private ProviderRun declared(HasMetadata... zones) {
     List<HasMetadata> all = new ArrayList<>(overZones(VSphereFixture.cluster()));
-    all.add(VSphereFixture.template());
+    all.add(template);
     all.addAll(List.of(zones));
     return run(all.toArray(HasMetadata[]::new));
   }
@@ -257,5 +265,92 @@ class FailureDomainsTest extends OnSimulator<VSphereFixture> {
     run.during(Duration.ofMinutes(5));
     assertThat(run.machineParts("w-1").get("virtual-machine").parameters()).isEqualTo(parameters);
     run.delete();
+  }
+
+  @Test
+  void aFailureDomainMayGiveADeviceItsOnlyWayToAnAddress() {
+    VSphereFailureDomain domain = domain("leased", "cluster-2", "zone-b");
+    var network = new VSphereFailureDomainSpec.NetworkConfiguration();
+    network.networkName = "Guest Network";
+    network.dhcp4 = true;
+    domain.getSpec().topology.networks = null;
+    domain.getSpec().topology.networkConfigurations = List.of(network);
+    template.getSpec().template.spec.network.devices.get(0).dhcp4 = null;
+    ProviderRun run = declared(domain, zone("leased", "leased"));
+    untilProvisioned(run);
+
+    placed(run, "w-0", "leased");
+    run.provision("w-1", false, "zone-a");
+    run.provision("w-2", false, "");
+    untilSaid(run, "In failure domain zone-a", "no way to an address");
+    untilSaid(run, "Provisioned: spec.network.devices[0] has no way to an address");
+    assertThat(live()).hasSize(1);
+  }
+
+  @Test
+  void aTemplateOfAnotherVCenterGetsNoHostInAZone() {
+    template.getSpec().template.spec.server = "second.example.internal";
+    ProviderRun run = declared();
+    untilProvisioned(run);
+    run.provision("w-0", false, "zone-a");
+    untilSaid(run, "spec.server is second.example.internal", "zone-a", "vcenter.example.internal");
+    assertThat(live()).isEmpty();
+
+    run.provision("w-1", false, "");
+    run.until("it is provisioned", () -> run.provisioned("w-1"));
+    run.edit(
+        run.machineObject("w-1"), next -> Marks.annotate(next, Marks.FAILURE_DOMAIN, "zone-a"));
+    untilSaid(run, "its host runs on vCenter second.example.internal");
+    assertThat(run.complaints()).filteredOn(text -> text.startsWith("Ready")).hasSize(1);
+  }
+
+  @Test
+  void aWarningFollowsTheEsxiHostsOfTheZone() {
+    ProviderRun run = declared(rack("rack-a"), rackZone("rack-a"));
+    untilProvisioned(run);
+    placed(run, "w-0", "rack-a");
+    run.during(Duration.ofMinutes(2));
+
+    observeHosts(run, "rack-a", "host-13");
+    assertThat(run.complaints())
+        .singleElement()
+        .asString()
+        .contains("is rack-a", "esxi-11.example.internal");
+    observeHosts(run, "rack-a", "host-12,host-13");
+    assertThat(run.complaints()).isEmpty();
+  }
+
+  private static void observeHosts(ProviderRun run, String zone, String hosts) {
+    PartState part = DeploymentZones.find(new Parts(run.clusterParts()), zone).orElseThrow();
+    String uid = run.clusterObject().getMetadata().getUid();
+    run.snapshot()
+        .notice(
+            Sighting.observationKey(uid, part.key()),
+            new Sighting(
+                zone,
+                Sighting.Presence.READY,
+                Map.of("hosts", hosts),
+                false,
+                null,
+                null,
+                run.now().toEpochMilli(),
+                part.asOf(),
+                uid));
+    run.snapshot().settle();
+  }
+
+  @Test
+  void aClusterThatSelectsAllZonesIsReadyWithoutAny() {
+    VSphereCluster cluster = VSphereFixture.cluster();
+    cluster.getSpec().failureDomainSelector = new LabelSelector();
+    assertThat(provisioned(cluster, template).complaints()).isEmpty();
+  }
+
+  @Test
+  void aWrongNameInAFailureDomainNeedsANewOne() {
+    untilSaid(
+        declared(domain("typo", "cluster-9", "zone-b"), zone("typo", "typo")),
+        "cluster-9",
+        "in a new VSphereFailureDomain");
   }
 }

@@ -10,6 +10,7 @@ import io.clusterapi.provider.contract.OnSimulator;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.simulator.cloud.Fault;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Machines with {@code addressesFromPools}, and a pool of one address. */
@@ -69,5 +70,12 @@ class PoolAddressesTest extends OnSimulator<VSphereFixture> {
     assertThat(made("virtual-machine")).isZero();
     run.delete();
     assertThat(run.snapshot().list(IPAddress.class)).isEmpty();
+  }
+
+  @Test
+  void anAddressThatADeviceWouldGetTwiceIsNamedBeforeTheClone() {
+    template.getSpec().template.spec.network.devices.get(0).ipAddrs = List.of("10.9.0.10/24");
+    untilSaid(withWorker(), "10.9.0.10 twice", "InClusterIPPool nodes");
+    assertThat(made("virtual-machine")).isZero();
   }
 }

@@ -6,6 +6,7 @@ import io.clusterapi.loop.credential.Origin;
 import io.clusterapi.model.core.APIEndpoint;
 import io.clusterapi.model.infrastructure.vsphere.VSphereCluster;
 import io.clusterapi.model.infrastructure.vsphere.VSphereClusterSpec;
+import io.clusterapi.model.infrastructure.vsphere.VSphereDeploymentZone;
 import io.clusterapi.model.infrastructure.vsphere.VSphereIdentityReference;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachineSpec;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachineTemplate;
@@ -43,6 +44,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executors;
@@ -192,6 +194,27 @@ class VSphereFixture implements ProviderFixture {
     List<HasMetadata> all = new ArrayList<>(ZoneObjects.overZones(cluster()));
     all.add(template());
     return Optional.of(all);
+  }
+
+  @Override
+  public Optional<Zones> zones() {
+    List<HasMetadata> pinned = overFailureDomains().orElseThrow();
+    for (HasMetadata object : pinned) {
+      if (object instanceof VSphereDeploymentZone zone) {
+        zone.getSpec().placementConstraint = null;
+      }
+    }
+    return Optional.of(
+        new Zones(
+            VSphereFixture::zoneOf, Map.of("only the template names a resource pool", pinned)));
+  }
+
+  private static String zoneOf(ProviderRun run, String machine) {
+    String moref = run.machineParts(machine).get(PartKinds.KEY_MACHINE).attribute("object");
+    String host = new VimByHand(run.surroundings().simulator().uri()).host(moref);
+    return Map.of(
+            "host-12", "zone-a", "host-13", "zone-a", "host-22", "zone-b", "host-23", "zone-b")
+        .get(host);
   }
 
   static VSphereCluster cluster() {

@@ -37,6 +37,10 @@ final class GuestNetwork {
       String mac = entry.path("match").path("macaddress").asText("");
       if (mac.equalsIgnoreCase(nic.path("mac").asText())) {
         dhcp |= entry.path("dhcp4").asBoolean();
+        if (entry.path("dhcp6").asBoolean()) {
+          // The lease follows from the MAC address, so it stays across restarts.
+          addresses.add("fd20::" + mac.replaceAll("(\\w\\w):(\\w\\w)", "$1$2"));
+        }
         entry.path("addresses").forEach(one -> addresses.add(one.asText().replaceFirst("/.*", "")));
       }
     }

@@ -24,6 +24,13 @@ final class Inventory {
   static final String IN_MAINTENANCE = "inMaintenance";
   static final String SWITCH_UUID = "50 1e 44 44 44 44 44 44-44 44 44 44 44 44 44 44";
 
+  /** The reference of a network that NSX manages. A card names it by NSX's ID and type. */
+  static final String SEGMENT = "network-o47";
+
+  static final String SEGMENT_ID = "47474747-4747-4747-4747-474747474747";
+  static final String SEGMENT_TYPE = "nsx.LogicalSwitch";
+  static final String SEGMENT_BACKING = "VirtualEthernetCardOpaqueNetworkBackingInfo";
+
   static final int HOST_CPUS = 64;
   static final long HOST_MHZ = 64L * 2_500;
   static final long HOST_MEMORY_MIB = 512L * 1024;
@@ -87,6 +94,7 @@ final class Inventory {
     datastore("datastore-35", "old-1", "group-s5", IN_MAINTENANCE);
     leaf("Network", "network-41", "VM Network", "group-n6");
     leaf("Network", "network-42", "Storage Network", "group-n6");
+    leaf("OpaqueNetwork", SEGMENT, "Overlay Segment", "group-n6");
     folder("group-n45", "guests", item("group-n6"));
     leaf("Network", "network-46", "Guest Network", "group-n45");
     add(

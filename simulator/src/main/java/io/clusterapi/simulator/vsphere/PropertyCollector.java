@@ -49,6 +49,8 @@ final class PropertyCollector {
           "uuid",
           "config.distributedVirtualSwitch",
           "datastore",
+          "host",
+          "summary",
           "summary.maintenanceMode",
           "vmFolder",
           "hostFolder",
@@ -180,7 +182,14 @@ final class PropertyCollector {
     }
     if (item.type().equals("ClusterComputeResource")) {
       values.put("configurationEx", DrsGroups.configuration(view, item.moref()));
+      values.put(
+          "host",
+          references(
+              inventory.hosts(inventory.require("ResourcePool", item.fact("resourcePool")))));
       values.put("datastore", references(inventory.all("Datastore")));
+    }
+    if (item.moref().equals(Inventory.SEGMENT)) {
+      values.put("summary", segment("val", "OpaqueNetworkSummary"));
     }
     if (item.type().equals("ResourcePool")) {
       values.put("resourcePool", references(inventory.children(item.moref())));
@@ -365,8 +374,19 @@ final class PropertyCollector {
         "VirtualVmxnet3",
         List.of(
             Element.text("key", nic.path("key").asText()),
-            backing,
+            network.equals(Inventory.SEGMENT)
+                ? segment("backing", Inventory.SEGMENT_BACKING)
+                : backing,
             Element.text("macAddress", nic.path("mac").asText())));
+  }
+
+  private static Element segment(String name, String type) {
+    return Element.of(
+        name,
+        type,
+        List.of(
+            Element.text("opaqueNetworkId", Inventory.SEGMENT_ID),
+            Element.text("opaqueNetworkType", Inventory.SEGMENT_TYPE)));
   }
 
   private Element guestNic(JsonNode nic) {

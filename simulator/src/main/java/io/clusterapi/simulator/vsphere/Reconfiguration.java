@@ -100,8 +100,20 @@ final class Reconfiguration {
 
   /** The network a card is on; that of a distributed switch is named by switch and port group. */
   private String network(Element backing) {
+    if (backing.type().equals(Inventory.SEGMENT_BACKING)) {
+      if (!backing.at("opaqueNetworkId").equals(Inventory.SEGMENT_ID)
+          || !backing.at("opaqueNetworkType").equals(Inventory.SEGMENT_TYPE)) {
+        throw VimFault.invalidArgument("spec.deviceChange.device.backing.opaqueNetworkId");
+      }
+      return Inventory.SEGMENT;
+    }
     if (!backing.type().equals("VirtualEthernetCardDistributedVirtualPortBackingInfo")) {
-      return inventory.require("Network", backing.at("network")).moref();
+      // The name chooses a standard port group.
+      Inventory.Item network = inventory.require("Network", backing.at("network"));
+      if (!network.name().equals(backing.at("deviceName"))) {
+        throw VimFault.invalidArgument("spec.deviceChange.device.backing.deviceName");
+      }
+      return network.moref();
     }
     if (!backing.at("port.switchUuid").equals(Inventory.SWITCH_UUID)) {
       throw VimFault.invalidArgument("spec.deviceChange.device.port.switchUuid");

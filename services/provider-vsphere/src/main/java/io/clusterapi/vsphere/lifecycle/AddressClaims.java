@@ -97,7 +97,7 @@ final class AddressClaims {
         .filter(one -> address(one).isEmpty())
         .findFirst()
         .map(one -> one.field() + ": " + obstacle(one))
-        .or(() -> addresses(placed).gatewayConflict(placed));
+        .or(() -> addresses(placed).conflict(placed));
   }
 
   /** The addresses that the claims have got. */

@@ -1,7 +1,9 @@
 package io.clusterapi.vsphere.lifecycle;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.LabelSelectors;
+import io.clusterapi.model.Mapper;
 import io.clusterapi.model.core.FailureDomain;
 import io.clusterapi.model.infrastructure.vsphere.VSphereCluster;
 import io.clusterapi.model.infrastructure.vsphere.VSphereDeploymentZone;
@@ -11,6 +13,7 @@ import io.clusterapi.provider.part.PartSpec;
 import io.clusterapi.provider.part.PartState;
 import io.clusterapi.provider.part.Parts;
 import io.clusterapi.vsphere.planning.DeploymentZones;
+import io.fabric8.kubernetes.api.model.LabelSelector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -139,6 +142,15 @@ final class ChosenZones {
     String type = VSphereConditions.FAILURE_DOMAINS;
     if (cluster.getSpec().failureDomainSelector == null) {
       conditions.remove(type);
+      return;
+    }
+    LabelSelector selector = cluster.getSpec().failureDomainSelector;
+    if (zones.isEmpty() && Mapper.valueToTree(selector).valueStream().allMatch(JsonNode::isEmpty)) {
+      conditions.set(
+          type,
+          true,
+          "Ready",
+          "Server %s has no VSphereDeploymentZone".formatted(cluster.getSpec().server));
       return;
     }
     if (zones.isEmpty()) {

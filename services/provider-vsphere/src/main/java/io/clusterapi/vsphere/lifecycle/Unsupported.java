@@ -37,8 +37,7 @@ final class Unsupported {
   static Optional<String> in(VSphereMachineSpec spec) {
     return VSphereRefusals.ofMachine(Mapper.valueToTree(spec), "spec").stream()
         .findFirst()
-        .map(FieldError::toString)
-        .or(() -> noAddress(spec));
+        .map(FieldError::toString);
   }
 
   /** Refuses a device that could never get an address, since the provider would wait for one. */
@@ -52,9 +51,9 @@ final class Unsupported {
           && !PoolAddresses.areUsedBy(device)
           && !Boolean.TRUE.equals(device.skipIPAllocation)) {
         return Optional.of(
-            "spec.network.devices[%d] has no way to an address: set dhcp4, dhcp6, ipAddrs, addressesFromPools or"
+            "spec.network.devices[%d] has no way to an address: set dhcp4, dhcp6, addressesFromPools or"
                     .formatted(i)
-                + " skipIPAllocation");
+                + " skipIPAllocation in a new template, or ipAddrs on this VSphereMachine");
       }
     }
     return Optional.empty();

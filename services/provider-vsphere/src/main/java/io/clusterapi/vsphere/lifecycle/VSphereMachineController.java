@@ -1,6 +1,7 @@
 package io.clusterapi.vsphere.lifecycle;
 
 import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.loop.plan.Index;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.model.core.DeprecatedFailure;
 import io.clusterapi.model.core.FailureDomain;
@@ -11,6 +12,7 @@ import io.clusterapi.model.infrastructure.vsphere.VSphereMachineStatus;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachineTemplate;
 import io.clusterapi.model.ipam.IPAddress;
 import io.clusterapi.model.ipam.IPAddressClaim;
+import io.clusterapi.provider.lifecycle.HostPlacement;
 import io.clusterapi.provider.lifecycle.HostRequest;
 import io.clusterapi.provider.lifecycle.InfraClusterController.Refusal;
 import io.clusterapi.provider.lifecycle.InfraMachineController;
@@ -20,6 +22,7 @@ import io.clusterapi.provider.part.PartPhase;
 import io.clusterapi.provider.part.PartPlan;
 import io.clusterapi.provider.part.PartState;
 import io.clusterapi.provider.part.Parts;
+import io.clusterapi.provider.part.Sighting;
 import io.clusterapi.vsphere.planning.DeploymentZones;
 import io.clusterapi.vsphere.planning.MachineParts;
 import io.clusterapi.vsphere.planning.PartKinds;
@@ -47,7 +50,16 @@ public final class VSphereMachineController
     if (change instanceof IPAddress address) {
       return address.getSpec().claimRef.name.startsWith(prefix);
     }
-    return super.isAffectedBy(object, change);
+    return listsHostsOfAZone(change) || super.isAffectedBy(object, change);
+  }
+
+  @Override
+  public Optional<Index.Selection<VSphereMachine, ?>> findCandidates(Object change) {
+    return listsHostsOfAZone(change) ? Optional.empty() : super.findCandidates(change);
+  }
+
+  private static boolean listsHostsOfAZone(Object change) {
+    return change instanceof Sighting seen && seen.attributes().containsKey(DeploymentZones.HOSTS);
   }
 
   @Override
@@ -87,9 +99,17 @@ public final class VSphereMachineController
                   .formatted(zone, snapshot.cluster())
               + " that is ready and that spec.failureDomainSelector of the VSphereCluster selects");
     }
-    Parts parts = snapshot.memory(cluster, Parts.class).orElse(Parts.NONE);
-    return Unsupported.noAddress(DeploymentZones.placed(object.getSpec(), parts, zone))
-        .map(text -> "In failure domain " + zone + ": " + text);
+    return Optional.empty();
+  }
+
+  @Override
+  protected Optional<String> conflict(VSphereMachine object, HostContext<VSphereCluster> context) {
+    return new ZoneFit(object.getSpec(), context).conflict();
+  }
+
+  @Override
+  protected String removalParameters(VSphereMachine object, PartState part) {
+    return MachineParts.withPowerOff(part.parameters(), object.getSpec());
   }
 
   @Override
@@ -175,6 +195,11 @@ public final class VSphereMachineController
           .show();
     }
     condition(object, conditions, machine);
+    new ZoneFit(object.getSpec(), context)
+        .warning(machine, snapshot)
+        .ifPresentOrElse(
+            text -> conditions.set(HostPlacement.CONDITION, false, HostPlacement.REASON, text),
+            () -> conditions.remove(HostPlacement.CONDITION));
     status(object).conditions = conditions.summarize(VSphereConditions.PROVISIONED).list();
   }
 

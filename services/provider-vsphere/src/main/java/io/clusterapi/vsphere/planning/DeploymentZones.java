@@ -25,6 +25,9 @@ public final class DeploymentZones {
 
   public static final String PROBLEM_TEXT = "problemText";
 
+  /** Attribute with the references of the zone's ESXi hosts, between commas; empty if unknown. */
+  public static final String HOSTS = "hosts";
+
   private static final String KEY = "zone-";
 
   private DeploymentZones() {}

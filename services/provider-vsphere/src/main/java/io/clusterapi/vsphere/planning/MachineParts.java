@@ -1,6 +1,7 @@
 package io.clusterapi.vsphere.planning;
 
 import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.infrastructure.vsphere.VSphereCluster;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachine;
@@ -90,14 +91,30 @@ public final class MachineParts {
         devices(addresses),
         routes(spec.network.routes),
         new Params.Bootstrap(namespace, context.request().dataSecret()),
-        new Params.PowerOff(
-            spec.powerOffMode == null ? "hard" : spec.powerOffMode,
-            spec.guestSoftPowerOffTimeoutSeconds == null
-                ? SOFT_TIMEOUT_SECONDS
-                : spec.guestSoftPowerOffTimeoutSeconds),
+        powerOff(spec),
         spec.customVMXKeys == null ? Map.of() : new TreeMap<>(spec.customVMXKeys),
         marks(namespace),
         spec.tagIDs == null ? List.of() : spec.tagIDs);
+  }
+
+  private static Params.PowerOff powerOff(VSphereMachineSpec spec) {
+    return new Params.PowerOff(
+        spec.powerOffMode == null ? "hard" : spec.powerOffMode,
+        spec.guestSoftPowerOffTimeoutSeconds == null
+            ? SOFT_TIMEOUT_SECONDS
+            : spec.guestSoftPowerOffTimeoutSeconds);
+  }
+
+  /** The stored parameters of a virtual machine, with the declared way to switch it off. */
+  public static String withPowerOff(String parameters, VSphereMachineSpec spec) {
+    if (parameters.isEmpty()
+        || powerOff(spec)
+            .equals(DeploymentZones.read(parameters, Params.Machine.class).powerOff())) {
+      return parameters;
+    }
+    return DeploymentZones.read(parameters, ObjectNode.class)
+        .set("powerOff", Mapper.valueToTree(powerOff(spec)))
+        .toString();
   }
 
   /** Whether the cluster no longer knows the machine's zone. The machine then stays where it is. */

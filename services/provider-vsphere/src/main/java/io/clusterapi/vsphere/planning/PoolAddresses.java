@@ -6,6 +6,7 @@ import io.clusterapi.model.infrastructure.vsphere.VSphereNetworkSpec.NetworkDevi
 import io.clusterapi.model.ipam.IPAddressSpec;
 import io.clusterapi.model.ipam.Ip;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,11 +39,20 @@ public record PoolAddresses(Map<Integer, List<IPAddressSpec>> byDevice) {
     return device;
   }
 
-  /** A device has one gateway for each family, so its pools and its own field must agree. */
-  public Optional<String> gatewayConflict(VSphereMachineSpec spec) {
+  /**
+   * A device has each address once, and one gateway for each family. So its pools and its own
+   * fields must agree.
+   */
+  public Optional<String> conflict(VSphereMachineSpec spec) {
     for (Map.Entry<Integer, List<IPAddressSpec>> entry : byDevice.entrySet()) {
       NetworkDevice device = addTo(spec.network.devices.get(entry.getKey()), entry.getKey());
       for (IPAddressSpec address : entry.getValue()) {
+        if (Collections.frequency(device.ipAddrs, address.address + "/" + address.prefix) > 1) {
+          return Optional.of(
+              "spec.network.devices[%d] would get %s twice, once from %s %s: keep the ranges of its pools and its ipAddrs apart, and delete the Machine"
+                  .formatted(
+                      entry.getKey(), address.address, address.poolRef.kind, address.poolRef.name));
+        }
         String chosen = gateway(device, address);
         if (address.gateway != null && !Ip.parse(address.gateway).equals(Ip.parse(chosen))) {
           return Optional.of(

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -28,7 +29,7 @@ import java.util.stream.Stream;
  *   <li>{@code ./prod} is directly in the datacenter's folder. For folders, {@code ./vm/prod} also
  *       starts at the datacenter.
  *   <li>{@code *} and {@code ?} match any characters but a slash.
- *   <li>{@code Folder:group-v3} is a reference.
+ *   <li>{@code Folder:group-v3} is a reference. So is {@code group-v3}, unless it is a name.
  * </ul>
  *
  * <p>An object directly below the datacenter's folder has precedence over deeper ones of the same
@@ -41,8 +42,16 @@ public final class Finder {
   private static final Pattern REFERENCE = Pattern.compile("([A-Z]\\w+):([\\w-]+)");
   private static final int MOST_SHOWN = 10;
 
-  /** An object and its path. */
-  public record Found(String path, ManagedObject object) {}
+  /** An object and its path. The path of an object that was read by its reference is its name. */
+  public record Found(String path, ManagedObject object) {
+    String name() {
+      return path.substring(path.lastIndexOf('/') + 1);
+    }
+
+    private boolean hasReference(String text) {
+      return text.equals(object.id()) || text.equals(object.type() + ":" + object.id());
+    }
+  }
 
   private record Tree(Account account, String root) {}
 
@@ -140,7 +149,8 @@ public final class Finder {
 
   private Uni<List<Found>> referred(Account account, InventoryKind kind, String name) {
     Matcher reference = REFERENCE.matcher(name);
-    if (!reference.matches()) {
+    // Other paths begin with that of the datacenter, which only a search tells.
+    if (!reference.matches() || kind == InventoryKind.DATACENTER) {
       return Uni.createFrom().item(List.of());
     }
     ManagedObject object = new ManagedObject(reference.group(1), reference.group(2));
@@ -149,7 +159,9 @@ public final class Finder {
     }
     return calls
         .properties(account, List.of(object), List.of(Properties.NAME))
-        .map(present -> List.of(new Found(name, object)))
+        .map(
+            present ->
+                present.stream().map(one -> new Found(one.text(Properties.NAME), object)).toList())
         .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
         .recoverWithItem(List.of());
   }
@@ -191,15 +203,14 @@ public final class Finder {
       Account account, InventoryKind kind, String datacenter, String name) {
     String root = kind.root(datacenter);
     Pattern wanted = pattern(name);
+    Predicate<Found> named =
+        one -> spellings(kind, root, one.path(), name).anyMatch(wanted.asMatchPredicate());
     return below(account, root)
+        .map(all -> all.stream().filter(one -> kind.includes(one.object())).toList())
         .map(
             all ->
                 all.stream()
-                    .filter(one -> kind.includes(one.object()))
-                    .filter(
-                        one ->
-                            spellings(kind, root, one.path(), name)
-                                .anyMatch(wanted.asMatchPredicate()))
+                    .filter(all.stream().anyMatch(named) ? named : one -> one.hasReference(name))
                     .toList());
   }
 

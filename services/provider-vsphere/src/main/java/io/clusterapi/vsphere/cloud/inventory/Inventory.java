@@ -74,12 +74,7 @@ public final class Inventory {
                     found.getItem4(),
                     Optional.empty(),
                     found.getItem5(),
-                    found.getItem1().list(DEVICES).stream()
-                        .filter(device -> device.type().equals("VirtualDisk"))
-                        .toList(),
-                    found.getItem1().list(DEVICES).stream()
-                        .filter(device -> device.child("macAddress").isPresent())
-                        .toList()));
+                    found.getItem1().list(DEVICES)));
   }
 
   /** Inventory path of the datacenter; an empty name or {@code *} stands for the only one. */
@@ -134,7 +129,7 @@ public final class Inventory {
                 () ->
                     VSphereFailures.exception(
                         Category.INVALID,
-                        "spec.snapshot: wanted %s, template %s has %s: name one of them in a new template"
+                        "spec.snapshot: wanted %s, template %s has %s: name an existing snapshot, or none, in a new template"
                             .formatted(
                                 source.snapshot(),
                                 source.template(),
@@ -160,7 +155,7 @@ public final class Inventory {
       all =
           all.flatMap(
               found ->
-                  object(
+                  one(
                           account,
                           InventoryKind.NETWORK,
                           center,
@@ -177,9 +172,19 @@ public final class Inventory {
   }
 
   /** A card on a distributed switch refers to the switch by UUID and to one of its port groups. */
-  private Uni<Placement.Network> network(Account account, ManagedObject object) {
+  private Uni<Placement.Network> network(Account account, Finder.Found network) {
+    ManagedObject object = network.object();
+    if (object.type().equals("OpaqueNetwork")) {
+      return calls
+          .properties(account, List.of(object), List.of("summary"))
+          .map(found -> found.get(0).value("summary").orElseThrow())
+          .map(
+              summary ->
+                  new Placement.Segment(
+                      summary.at("opaqueNetworkId"), summary.at("opaqueNetworkType")));
+    }
     if (!object.type().equals("DistributedVirtualPortgroup")) {
-      return Uni.createFrom().item(new Placement.Network(object, Optional.empty()));
+      return Uni.createFrom().item(new Placement.PortGroup(network.name(), object));
     }
     return calls
         .properties(account, List.of(object), List.of("key", SWITCH))
@@ -191,8 +196,8 @@ public final class Inventory {
                         account,
                         List.of(group.value(SWITCH).orElseThrow().reference()),
                         List.of("uuid"))
-                    .map(found -> new Placement.Port(found.get(0).text("uuid"), group.text("key"))))
-        .map(port -> new Placement.Network(object, Optional.of(port)));
+                    .map(
+                        found -> new Placement.Port(found.get(0).text("uuid"), group.text("key"))));
   }
 
   /** Resolves the folder. Upstream's example calls the datacenter's own folder by its name. */

@@ -12,8 +12,7 @@ import java.util.Optional;
  * @param datastore empty for the template's
  * @param storagePolicy identifier of the policy for its disks; empty for the datastore's
  * @param networks one for each device
- * @param disks keys and sizes of the template's disks, in order
- * @param cards the template's own network cards
+ * @param devices all devices of the template
  */
 public record Placement(
     ManagedObject template,
@@ -23,30 +22,33 @@ public record Placement(
     Optional<ManagedObject> datastore,
     Optional<String> storagePolicy,
     List<Network> networks,
-    List<XmlNode> disks,
-    List<XmlNode> cards) {
+    List<XmlNode> devices) {
 
-  /**
-   * A network.
-   *
-   * @param port of a distributed switch; empty for a standard port group
-   */
-  public record Network(ManagedObject object, Optional<Port> port) {}
+  /** A network, as a card refers to it. */
+  public sealed interface Network {}
 
-  /** A port group of a distributed switch, as a network card refers to it. */
-  public record Port(String switchUuid, String portgroupKey) {}
+  /** A port group of a standard switch. */
+  public record PortGroup(String name, ManagedObject object) implements Network {}
+
+  /** A port group of a distributed switch. */
+  public record Port(String switchUuid, String portgroupKey) implements Network {}
+
+  /** A network that NSX manages; vCenter calls it opaque. */
+  public record Segment(String id, String type) implements Network {}
+
+  /** The template's disks, in order. */
+  public List<XmlNode> disks() {
+    return devices.stream().filter(device -> device.type().equals("VirtualDisk")).toList();
+  }
+
+  /** The template's own network cards. */
+  public List<XmlNode> cards() {
+    return devices.stream().filter(device -> device.child("macAddress").isPresent()).toList();
+  }
 
   /** The same placement with this datastore and storage policy. */
   public Placement stored(ManagedObject on, String policy) {
     return new Placement(
-        template,
-        snapshot,
-        folder,
-        pool,
-        Optional.of(on),
-        Optional.of(policy),
-        networks,
-        disks,
-        cards);
+        template, snapshot, folder, pool, Optional.of(on), Optional.of(policy), networks, devices);
   }
 }

@@ -3,6 +3,7 @@ package io.clusterapi.vsphere.cloud.inventory;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.vsphere.cloud.client.ManagedObject;
 import io.clusterapi.vsphere.cloud.client.VSphereCalls;
+import io.clusterapi.vsphere.cloud.client.XmlNode;
 import io.clusterapi.vsphere.planning.Params;
 import io.smallrye.mutiny.Uni;
 import java.util.ArrayList;
@@ -102,6 +103,21 @@ final class ZoneCheck {
     return all;
   }
 
+  /** After {@link #run}: the hosts of the zone's group, else those of its compute cluster. */
+  Uni<List<ManagedObject>> members() {
+    if (zone.hosts() != null || cluster == null) {
+      return Uni.createFrom().item(hosts);
+    }
+    return calls
+        .properties(account, List.of(cluster), List.of("host"))
+        .map(
+            found ->
+                found.stream()
+                    .flatMap(one -> one.list("host").stream())
+                    .map(XmlNode::reference)
+                    .toList());
+  }
+
   private static Uni<Optional<Problem>> item(Optional<Problem> problem) {
     return Uni.createFrom().item(problem);
   }
@@ -142,12 +158,14 @@ final class ZoneCheck {
               }
               return problem(
                   reason,
-                  "%s: %s: %s",
+                  "%s: %s: %s%s",
                   field,
                   Finder.problem(kind, center, name, found),
                   found.isEmpty()
-                      ? "create it or correct the name"
-                      : "write the path of one of them");
+                      ? "create it, or correct the name"
+                      : "write the path of one of them",
+                  // A failure domain cannot be edited.
+                  field.startsWith(domain("")) ? " in a new VSphereFailureDomain" : "");
             });
   }
 
@@ -186,7 +204,7 @@ final class ZoneCheck {
                 return problem(
                     "HostsMisconfigured",
                     "%s: compute cluster %s has no rule that binds group %s of virtual machines to"
-                        + " group %s of hosts: make the groups and the rule in vCenter",
+                        + " group %s of hosts, or that group is empty: make the groups and the rule in vCenter, and add the hosts",
                     domain("topology.hosts"),
                     zone.computeCluster(),
                     zone.hosts().vmGroup(),

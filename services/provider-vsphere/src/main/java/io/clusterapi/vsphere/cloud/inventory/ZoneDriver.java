@@ -9,6 +9,7 @@ import io.clusterapi.provider.part.PartOutcome;
 import io.clusterapi.provider.part.PartWatchRequest;
 import io.clusterapi.provider.part.Sighting;
 import io.clusterapi.provider.part.Sighting.Presence;
+import io.clusterapi.vsphere.cloud.client.ManagedObject;
 import io.clusterapi.vsphere.cloud.client.VSphereCalls;
 import io.clusterapi.vsphere.planning.DeploymentZones;
 import io.clusterapi.vsphere.planning.Params;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Checks a deployment zone repeatedly. A zone becomes ready once somebody has corrected it, and
@@ -48,41 +50,42 @@ public final class ZoneDriver extends LookedUpDriver {
   public Uni<PartOutcome> configure(PartTry attempt, String id) {
     return check(attempt.account(), attempt.parameters(Params.Zone.class))
         .map(
-            problem ->
-                problem.isEmpty()
-                    ? PartOutcome.ready(id, attributes(problem))
-                    : PartOutcome.pending(id, attributes(problem)));
+            seen ->
+                seen.presence() == Presence.READY
+                    ? PartOutcome.ready(id, seen.attributes())
+                    : PartOutcome.pending(id, seen.attributes()));
   }
 
-  private Uni<Optional<ZoneCheck.Problem>> check(Account account, Params.Zone zone) {
-    return new ZoneCheck(calls, inventory, account, zone).run();
+  private Uni<Sighting> check(Account account, Params.Zone zone) {
+    ZoneCheck check = new ZoneCheck(calls, inventory, account, zone);
+    return check
+        .run()
+        .flatMap(problem -> check.members().map(hosts -> sighting(zone, problem, hosts)));
   }
 
-  private static Map<String, String> attributes(Optional<ZoneCheck.Problem> problem) {
-    return Map.of(
-        DeploymentZones.PROBLEM,
-        problem.map(ZoneCheck.Problem::reason).orElse(""),
-        DeploymentZones.PROBLEM_TEXT,
-        problem.map(ZoneCheck.Problem::message).orElse(""));
+  private static Sighting sighting(
+      Params.Zone zone, Optional<ZoneCheck.Problem> problem, List<ManagedObject> hosts) {
+    return Sighting.of(
+        zone.name(),
+        problem.isEmpty() ? Presence.READY : Presence.PENDING,
+        Map.of(
+            DeploymentZones.PROBLEM, problem.map(ZoneCheck.Problem::reason).orElse(""),
+            DeploymentZones.PROBLEM_TEXT, problem.map(ZoneCheck.Problem::message).orElse(""),
+            DeploymentZones.HOSTS,
+                String.join(",", hosts.stream().map(ManagedObject::id).sorted().toList())));
+  }
+
+  /** Administrators add and remove hosts. */
+  @Override
+  public Set<String> incidentalAttributes() {
+    return Set.of(DeploymentZones.HOSTS);
   }
 
   @Override
   public Uni<List<Sighting>> observe(Account account, List<PartWatchRequest> parts) {
     Uni<List<Sighting>> all = Uni.createFrom().item(new ArrayList<>());
     for (PartWatchRequest part : parts) {
-      all =
-          all.flatMap(
-              seen ->
-                  check(account, zone(part))
-                      .map(
-                          problem -> {
-                            seen.add(
-                                Sighting.of(
-                                    part.id(),
-                                    problem.isEmpty() ? Presence.READY : Presence.PENDING,
-                                    attributes(problem)));
-                            return seen;
-                          }));
+      all = all.call(seen -> check(account, zone(part)).invoke(seen::add));
     }
     return all;
   }

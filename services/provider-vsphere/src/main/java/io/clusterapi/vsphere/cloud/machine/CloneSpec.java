@@ -9,11 +9,16 @@ import io.clusterapi.vsphere.cloud.inventory.Placement;
 import io.clusterapi.vsphere.planning.Params;
 import java.util.List;
 import java.util.Map;
+import java.util.PrimitiveIterator;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** Writes the arguments of CloneVM_Task. */
 public final class CloneSpec {
   private static final long KIB_PER_GIB = 1024L * 1024;
+
+  /** A SCSI controller has this unit itself. */
+  private static final int CONTROLLER_UNIT = 7;
 
   private CloneSpec() {}
 
@@ -110,24 +115,29 @@ public final class CloneSpec {
   private static void disks(Xml xml, Params.Hardware hardware, Placement placement) {
     boolean linked = placement.snapshot().isPresent();
     List<XmlNode> disks = placement.disks();
+    if (disks.isEmpty()) {
+      throw VSphereFailures.exception(
+          Category.INVALID,
+          "spec.template: this virtual machine has no disk: name a node image in a new template");
+    }
     for (int i = 0; i < disks.size() && !linked; i++) {
       Integer wanted = size(hardware, i);
       long present = Long.parseLong(disks.get(i).at("capacityInKB"));
-      if (wanted == null || wanted * KIB_PER_GIB == present) {
+      if (wanted == null || wanted == 0 || wanted * KIB_PER_GIB == present) {
         continue;
       }
       if (wanted * KIB_PER_GIB < present) {
         throw VSphereFailures.exception(
             Category.INVALID,
-            "%s: the template's disk has %d GiB and cannot become smaller: ask for more than %d"
+            "%s is %d, but a clone's disk cannot be smaller than its source: ask for at least %d in a new template"
                 .formatted(
-                    i == 0 ? "spec.diskGiB" : "spec.additionalDisksGiB",
-                    present / KIB_PER_GIB,
-                    wanted));
+                    i == 0 ? "spec.diskGiB" : "spec.additionalDisksGiB[%d]".formatted(i - 1),
+                    wanted,
+                    (present + KIB_PER_GIB - 1) / KIB_PER_GIB));
       }
       DeviceEdits.resize(xml, disks.get(i), wanted * KIB_PER_GIB);
     }
-    added(xml, hardware.dataDisks(), disks);
+    added(xml, hardware.dataDisks(), placement);
   }
 
   private static Integer size(Params.Hardware hardware, int disk) {
@@ -139,19 +149,20 @@ public final class CloneSpec {
         : null;
   }
 
-  private static void added(Xml xml, List<Params.Disk> added, List<XmlNode> disks) {
-    if (added.isEmpty()) {
-      return;
-    }
-    if (disks.isEmpty()) {
-      throw VSphereFailures.exception(
-          Category.INVALID, "spec.dataDisks: the template has no disk whose controller takes more");
-    }
-    int unit =
-        disks.stream().mapToInt(disk -> Integer.parseInt(disk.at("unitNumber"))).max().getAsInt();
+  /** Adds the data disks at the free units of the first disk's controller. */
+  private static void added(Xml xml, List<Params.Disk> added, Placement placement) {
+    String controller = placement.disks().get(0).at("controllerKey");
+    List<String> taken =
+        placement.devices().stream()
+            .filter(device -> device.at("controllerKey").equals(controller))
+            .map(device -> device.at("unitNumber"))
+            .toList();
+    PrimitiveIterator.OfInt free =
+        IntStream.iterate(0, unit -> unit + 1)
+            .filter(unit -> unit != CONTROLLER_UNIT && !taken.contains(Integer.toString(unit)))
+            .iterator();
     int key = -100;
     for (Params.Disk disk : added) {
-      unit = unit + 1 == 7 ? 8 : unit + 1; // the controller itself has unit 7
       xml.open("deviceChange")
           .text("operation", "add")
           .text("fileOperation", "create")
@@ -165,8 +176,8 @@ public final class CloneSpec {
               disk.provisioning() == null ? null : disk.provisioning().equals("Thin"))
           .text("eagerlyScrub", "EagerlyZeroed".equals(disk.provisioning()) ? true : null)
           .close("backing")
-          .text("controllerKey", disks.get(0).at("controllerKey"))
-          .text("unitNumber", unit)
+          .text("controllerKey", controller)
+          .text("unitNumber", free.nextInt())
           .text("capacityInKB", disk.sizeGiB() * KIB_PER_GIB)
           .close("device")
           .close("deviceChange");
@@ -178,16 +189,20 @@ public final class CloneSpec {
         .text("operation", "add")
         .open("device", "VirtualVmxnet3")
         .text("key", key);
-    if (network.port().isPresent()) {
+    if (network instanceof Placement.Port port) {
       xml.open("backing", "VirtualEthernetCardDistributedVirtualPortBackingInfo")
           .open("port")
-          .text("switchUuid", network.port().get().switchUuid())
-          .text("portgroupKey", network.port().get().portgroupKey())
+          .text("switchUuid", port.switchUuid())
+          .text("portgroupKey", port.portgroupKey())
           .close("port");
-    } else {
+    } else if (network instanceof Placement.Segment segment) {
+      xml.open("backing", "VirtualEthernetCardOpaqueNetworkBackingInfo")
+          .text("opaqueNetworkId", segment.id())
+          .text("opaqueNetworkType", segment.type());
+    } else if (network instanceof Placement.PortGroup group) {
       xml.open("backing", "VirtualEthernetCardNetworkBackingInfo")
-          .text("deviceName", device.network().substring(device.network().lastIndexOf('/') + 1))
-          .reference("network", network.object());
+          .text("deviceName", group.name())
+          .reference("network", group.object());
     }
     xml.close("backing")
         .text("addressType", device.mac() == null ? null : "manual")

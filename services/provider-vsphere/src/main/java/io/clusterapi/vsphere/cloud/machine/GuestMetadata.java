@@ -2,6 +2,7 @@ package io.clusterapi.vsphere.cloud.machine;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.clusterapi.model.ipam.IpRange;
 import io.clusterapi.provider.secret.IgnitionData;
 import io.clusterapi.vsphere.planning.Params;
 import java.io.ByteArrayOutputStream;
@@ -13,6 +14,7 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 
 /**
@@ -55,14 +57,13 @@ final class GuestMetadata {
   static String of(Params.Machine machine, String biosUuid, List<String> macs) {
     Map<String, Object> ethernets = new LinkedHashMap<>();
     for (int i = 0; i < machine.devices().size() && i < macs.size(); i++) {
-      ethernets.put("id" + i, ethernet(machine.devices().get(i), "eth" + i, macs.get(i)));
+      ethernets.put(
+          "id" + i,
+          ethernet(machine.devices().get(i), "eth" + i, macs.get(i), routesOf(machine, i)));
     }
     Map<String, Object> network = new LinkedHashMap<>();
     network.put("version", 2);
     network.put("ethernets", ethernets);
-    if (!machine.routes().isEmpty()) {
-      first(ethernets).merge("routes", routes(machine.routes()), GuestMetadata::joined);
-    }
     Map<String, Object> metadata = new LinkedHashMap<>();
     metadata.put("instance-id", machine.name());
     metadata.put("hostname", machine.name());
@@ -90,21 +91,40 @@ final class GuestMetadata {
     }
   }
 
-  @SuppressWarnings("unchecked")
-  private static Map<String, Object> first(Map<String, Object> ethernets) {
-    return (Map<String, Object>) ethernets.values().iterator().next();
+  /** netplan has routes only on devices, so each route of the machine goes to one of them. */
+  private static List<Params.Route> routesOf(Params.Machine machine, int device) {
+    return Stream.concat(
+            machine.devices().get(device).routes().stream(),
+            machine.routes().stream()
+                .filter(route -> deviceFor(route.via(), machine.devices()) == device))
+        .toList();
   }
 
-  private static Object joined(Object one, Object other) {
-    List<Object> all = new ArrayList<>((List<?>) one);
-    all.addAll((List<?>) other);
-    return all;
+  /** The device in the gateway's subnet, else the first with DHCP of its family, else the first. */
+  private static int deviceFor(String gateway, List<Params.Device> devices) {
+    return devices.stream()
+        .filter(device -> isInSubnet(gateway, device))
+        .findFirst()
+        .or(
+            () ->
+                devices.stream()
+                    .filter(device -> gateway.contains(":") ? device.dhcp6() : device.dhcp4())
+                    .findFirst())
+        .map(devices::indexOf)
+        .orElse(0);
+  }
+
+  private static boolean isInSubnet(String address, Params.Device device) {
+    return device.addresses().stream()
+        .flatMap(cidr -> IpRange.parse(cidr).stream())
+        .anyMatch(subnet -> IpRange.parse(address).filter(subnet::contains).isPresent());
   }
 
   /**
    * @param usual the default name: manifests for upstream expect eth0
    */
-  private static Map<String, Object> ethernet(Params.Device device, String usual, String mac) {
+  private static Map<String, Object> ethernet(
+      Params.Device device, String usual, String mac, List<Params.Route> routes) {
     Map<String, Object> ethernet = new LinkedHashMap<>();
     ethernet.put("match", Map.of("macaddress", mac));
     ethernet.put("set-name", device.name() == null ? usual : device.name());
@@ -130,8 +150,8 @@ final class GuestMetadata {
     if (device.mtu() != null) {
       ethernet.put("mtu", device.mtu());
     }
-    if (!device.routes().isEmpty()) {
-      ethernet.put("routes", routes(device.routes()));
+    if (!routes.isEmpty()) {
+      ethernet.put("routes", routes(routes));
     }
     Map<String, Object> names = new LinkedHashMap<>();
     if (!device.nameservers().isEmpty()) {

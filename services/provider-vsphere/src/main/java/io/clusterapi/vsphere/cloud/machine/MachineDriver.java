@@ -27,6 +27,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -148,7 +149,7 @@ public final class MachineDriver implements PartDriver {
                             + "delete it")
                         .formatted(
                             machine.name(),
-                            machine.placement().folder(),
+                            Objects.requireNonNullElse(machine.placement().folder(), "vm"),
                             attempt.owner().kind(),
                             attempt.owner().name())));
   }

@@ -67,7 +67,7 @@ final class PowerOff {
     String end =
         wanted.mode().equals("trySoft")
             ? "its power is cut after %d s".formatted(wanted.softTimeoutSeconds())
-            : "powerOffMode soft waits without end: set trySoft or hard to cut the power";
+            : "powerOffMode soft waits without end: set trySoft or hard on this VSphereMachine to cut the power";
     return OperationFailure.throttled(
         "GuestSoftPowerOff",
         "The guest was asked to shut down %d s ago; %s".formatted(waited.toSeconds(), end),
@@ -106,7 +106,7 @@ final class PowerOff {
                             OperationFailure.throttled(
                                 "GuestSoftPowerOff",
                                 "The guest tools do not run, so the guest cannot be asked to shut"
-                                    + " down: set powerOffMode to trySoft or hard",
+                                    + " down: set powerOffMode to trySoft or hard on this VSphereMachine",
                                 LATER)));
   }
 

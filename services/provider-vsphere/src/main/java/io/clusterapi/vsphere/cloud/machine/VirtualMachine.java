@@ -1,5 +1,6 @@
 package io.clusterapi.vsphere.cloud.machine;
 
+import io.clusterapi.model.ipam.IpRange;
 import io.clusterapi.provider.part.Sighting;
 import io.clusterapi.provider.part.Sighting.Presence;
 import io.clusterapi.vsphere.cloud.client.ManagedObject;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** A virtual machine with the properties that vCenter returned. */
 public final class VirtualMachine {
@@ -40,6 +42,19 @@ public final class VirtualMachine {
           "runtime.host",
           "guest.net",
           "guest.toolsRunningStatus");
+
+  /** Unspecified, loopback, link-local and multicast addresses. */
+  private static final List<IpRange> UNREACHABLE =
+      Stream.of(
+              "0.0.0.0",
+              "127.0.0.0/8",
+              "169.254.0.0/16",
+              "224.0.0.0/4",
+              "::/127",
+              "fe80::/10",
+              "ff00::/8")
+          .map(range -> IpRange.parse(range).orElseThrow())
+          .toList();
 
   private final Properties properties;
 
@@ -117,13 +132,14 @@ public final class VirtualMachine {
   private List<String> addresses(String mac) {
     return guest(mac)
         .map(nic -> nic.all("ipAddress").stream().map(XmlNode::text))
-        .map(all -> all.filter(address -> !linkLocal(address)).toList())
+        .map(all -> all.filter(address -> !isUnreachable(address)).toList())
         .orElse(List.of());
   }
 
-  private static boolean linkLocal(String address) {
-    return address.startsWith("169.254.")
-        || address.toLowerCase(java.util.Locale.ROOT).startsWith("fe80:");
+  private static boolean isUnreachable(String address) {
+    return IpRange.parse(address.replaceFirst("%.*", ""))
+        .filter(ip -> UNREACHABLE.stream().anyMatch(range -> range.contains(ip)))
+        .isPresent();
   }
 
   /** Explains why the machine is not ready yet; empty when it is. */

@@ -127,7 +127,7 @@ public final class ClaimController implements Controller<IPAddressClaim> {
 
   private static Optional<String> closure(HasMetadata pool) {
     if (Marks.deleting(pool)) {
-      return Optional.of("is being deleted: name another pool");
+      return Optional.of("is being deleted: name another pool in a new template or claim");
     }
     return Marks.paused(pool, Optional.empty())
         ? Optional.of("is paused: remove its annotation " + Marks.PAUSED)
