@@ -235,6 +235,7 @@
       <dependency><groupId>org.jboss.byteman</groupId><artifactId>byteman</artifactId><version>${byteman.version}</version></dependency>
       <dependency><groupId>org.jboss.byteman</groupId><artifactId>byteman-submit</artifactId><version>${byteman.version}</version></dependency>
       <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><version>${asm.version}</version></dependency>
+      <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-analysis</artifactId><version>${asm.version}</version></dependency>
       <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version></dependency>
       <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><version>${jmh.version}</version></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-local</artifactId><version>${project.version}</version></dependency>

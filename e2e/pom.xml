@@ -33,6 +33,7 @@
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
     <!-- Puts faults into running services; no service knows of it. -->
+    <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-analysis</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.jboss.byteman</groupId><artifactId>byteman</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.jboss.byteman</groupId><artifactId>byteman-submit</artifactId><scope>test</scope></dependency>
     <!-- It brings the services and their libraries. It comes last, so that the libraries above keep their places. -->

@@ -38,12 +38,17 @@ class ReferenceTest {
     check("settings.md", page.render());
   }
 
+  @Test
+  void thePageOfReasonsIsThatOfTheCatalogue() throws IOException {
+    check("reasons.md", ReasonsPage.render());
+  }
+
   /** The rules for hand-written pages skip this folder. */
   @Test
   void theFolderHoldsNoHandWrittenPage() throws IOException {
     try (Stream<Path> files = Files.list(FOLDER)) {
       assertThat(files.map(file -> file.getFileName().toString()))
-          .isSubsetOf("kinds.md", "clusterctl.md", "settings.md");
+          .isSubsetOf("kinds.md", "clusterctl.md", "settings.md", "reasons.md");
     }
   }
 

@@ -95,4 +95,24 @@ public enum Cause {
   public Need need() {
     return need;
   }
+
+  /** Whether any condition of a provider's object can report this cause. */
+  public boolean isFailureOfProvider() {
+    return switch (this) {
+      case KindNotServed,
+          ObjectMissing,
+          PlanningFails,
+          CloudCallFails,
+          CredentialsRefused,
+          QuotaExceeded,
+          NoCapacity,
+          RequestRefused,
+          ProviderFault,
+          BootstrapFailed,
+          HostStopped,
+          HostGone ->
+          true;
+      default -> false;
+    };
+  }
 }
