@@ -16,7 +16,7 @@ Machine/m:
 {cause: None, says: "Waiting for nothing", next: "", objects: {}}
 ---
 {cause: Paused, says: "No service changes", next: "kubectl patch cluster demo -n team --type=merge -p '{\"spec\":{\"paused\":false}}'", objects: {
-  Cluster/demo: {spec: {paused: true}}}}
+  Cluster/demo: {spec: {paused: true}, status: {conditions: [{type: Paused, status: "True", reason: Paused}]}}}}
 ---
 {cause: Deleting, says: "2 workers are left", next: "clusterctl describe cluster demo -n team", objects: {
   Cluster/demo: {metadata: {deletionTimestamp: "2026-01-01T11:00:00Z"}, status: {conditions: [{type: Deleting, status: "True", reason: WaitingForWorkersDeletion, message: "2 workers are left"}]}}}}
@@ -49,6 +49,9 @@ Machine/m:
 {cause: ExtensionHook, says: "the extension backup", next: "kubectl describe cluster demo -n team", objects: {
   Cluster/demo: {spec: {topology: {classRef: {name: small}}}, status: {conditions: [{type: TopologyReconciled, status: "False", reason: ClusterUpgrading, message: "BeforeClusterUpgrade: the extension backup asks to wait"}]}}}}
 ---
+{cause: ExtensionHook, says: "the extension backup", next: "kubectl describe cluster demo -n team", objects: {
+  Cluster/demo: {metadata: {deletionTimestamp: "2026-01-01T11:00:00Z"}, status: {conditions: [{type: Deleting, status: "True", reason: WaitingForBeforeDeleteHook, message: "the extension backup asks to wait"}]}}}}
+---
 {cause: UpgradeDeferred, says: "MachineDeployment md", next: "kubectl edit cluster demo -n team", objects: {
   Cluster/demo: {spec: {topology: {classRef: {name: small}}}, status: {conditions: [{type: TopologyReconciled, status: "False", reason: MachineDeploymentsUpgradeDeferred, message: "Cluster is upgrading\n  * MachineDeployment md is deferred"}]}}}}
 ---
@@ -57,6 +60,10 @@ Machine/m:
 ---
 {cause: ObjectMissing, says: "AWSCluster does not exist", next: "kubectl edit cluster demo -n team", objects: {
   Cluster/demo: {status: {conditions: [{type: InfrastructureReady, status: "False", reason: ObjectDoesNotExist, message: "AWSCluster does not exist"}]}}}}
+---
+{cause: ObjectMissing, says: "no template t", next: "kubectl edit machinedeployment md -n team", objects: {
+  Machine/m: {status: {conditions: [{type: Ready, status: "False"}]}},
+  AWSMachine/m: {status: {conditions: [{type: InstanceReady, status: "False", reason: WaitingForTemplate, message: "no template t"}]}}}}
 ---
 {cause: PlanningFails, says: "it cannot be planned", next: "kubectl describe machinedeployment md -n team", objects: {
   MachineDeployment/md: {status: {conditions: [{type: Available, status: "Unknown", reason: InternalError, message: "it cannot be planned"}]}}}}
@@ -94,6 +101,10 @@ Machine/m:
 {cause: ProviderFault, says: "CreateError: it broke", next: "kubectl describe awsmachine m -n team", objects: {
   Machine/m: {status: {conditions: [{type: Ready, status: "False"}]}},
   AWSMachine/m: {status: {failureReason: CreateError, failureMessage: it broke}}}}
+---
+{cause: ProviderFault, says: "no record of i-1", next: "kubectl describe awsmachine m -n team", objects: {
+  Machine/m: {status: {conditions: [{type: Ready, status: "False"}]}},
+  AWSMachine/m: {status: {conditions: [{type: InstanceReady, status: "False", reason: HostNotTakenOver, message: "no record of i-1"}]}}}}
 ---
 {cause: BootstrapDataPending, says: "the control plane first", next: "kubectl describe machine m -n team", objects: {
   Machine/m: {status: {conditions: [{type: BootstrapConfigReady, status: "False", reason: NotReady, message: "the control plane first"}]}}}}
@@ -136,7 +147,7 @@ Machine/m:
   MachineHealthCheck/all: {status: {conditions: [{type: RemediationAllowed, status: "False", reason: TooManyUnhealthy, message: "3 of 4 are unhealthy"}]}}}}
 ---
 {cause: DeletionHook, says: "A hook holds", next: "kubectl annotate machine m -n team pre-drain.delete.hook.machine.cluster.x-k8s.io/db-", objects: {
-  Machine/m: {metadata: {deletionTimestamp: "2026-01-01T11:00:00Z", annotations: {pre-drain.delete.hook.machine.cluster.x-k8s.io/db: ""}}, status: {conditions: [{type: Deleting, status: "True", reason: WaitingForPreDrainHook}]}}}}
+  Machine/m: {metadata: {deletionTimestamp: "2026-01-01T11:00:00Z", annotations: {pre-drain.delete.hook.machine.cluster.x-k8s.io/db: "", pre-terminate.delete.hook.machine.cluster.x-k8s.io/db: ""}}, status: {conditions: [{type: Deleting, status: "True", reason: WaitingForPreDrainHook}]}}}}
 ---
 {cause: SuccessorPending, says: "the only member", next: "kubectl describe machine m -n team", objects: {
   Machine/m: {metadata: {deletionTimestamp: "2026-01-01T11:00:00Z"}, status: {conditions: [{type: Deleting, status: "True", reason: WaitingForReplacement, message: "it is the only member"}]}}}}
@@ -188,7 +199,7 @@ Machine/m:
   CredentialRotation/k: {status: {phase: Switch, conditions: [{type: Ready, status: "True", reason: PhaseReached}]}}}}
 ---
 {cause: OrderHeld, says: "came from a file", next: "kubectl annotate etcdrestore r -n team operations.clusterapi.io/held-", objects: {
-  EtcdRestore/r: {metadata: {annotations: {operations.clusterapi.io/held: "true"}}}}}
+  EtcdRestore/r: {metadata: {annotations: {operations.clusterapi.io/held: "true"}}, status: {conditions: [{type: Stalled, status: "True", reason: Held}]}}}}
 ---
 {cause: Freeze, says: "until 2040-01-01T00:00:00Z", next: "kubectl edit maintenancewindow w -n team", objects: {
   Cluster/demo: {metadata: {annotations: {
@@ -204,7 +215,7 @@ Machine/m:
     operations.clusterapi.io/rollout-state: '{"change":{"id":"c1","machines":2,"version":"v1.35.3"},"waiting":{"reason":"WaitingForPermit","message":"waits for its turn"}}',
     operations.clusterapi.io/rollout-stage: '{"stages":{"team/fleet":"prod"},"phase":"Held","change":"c1"}'}}},
   RolloutPolicy/fleet: {spec: {stages: [{name: prod, clusterSelector: {}}]},
-    status: {stages: [{name: prod, phase: AwaitingApproval, changeToApprove: a1}]}}}}
+    status: {stages: [{name: prod, phase: AwaitingApproval, changeToApprove: a1}], conditions: [{type: Ready, status: "False", reason: AwaitingApproval}]}}}}
 ---
 {cause: Turn, says: "stage canary: must stay healthy", next: "clusterctl rollout release demo -n team", objects: {
   Cluster/demo: {metadata: {annotations: {

@@ -94,6 +94,16 @@ test("a kind that no provider serves is trouble at once, and a missing report of
   same(["WorkersAvailable", "Available"].map((type) => model.isFault(is(type, "Unknown", 0, "InternalError"))), [false, true]);
 });
 
+test("the catalogue tells the faults, and the name tells those of other providers", () => {
+  const reasons = ["CredentialsNotFound", "ImageMissing", "OddFailed", "ProbeFailed", "Throttled", "Odd", "constructor"];
+  same(reasons.filter((reason) => model.isFault(is("Ready", "False", 0, reason))), reasons.slice(0, 3));
+  same([is("Ready", "Unknown", 0, "OddFailed"), { ...is("Ready", "False", 0, "Odd"), severity: "Error" }].map(model.isFault), [false, true]);
+});
+
+test("the fault of a Machine does not make its owner a failure", () => {
+  same(model.stateOf(object("MachineDeployment", "md", {}, [is("Available", "True"), MACHINE_FAULT]), new Map()).title, "Ready");
+});
+
 test("only the act of a request is left out of the history", () => {
   const reasons = (level) => model.describeEntry({ type: "Changed", level, acts: [{ reason: "Scaled", message: "any words" }] }).reasons;
   same([reasons("request"), reasons("act")], [[], ["Any words"]]);

@@ -1,10 +1,6 @@
 // Tells faults from ordinary waiting, for the colours of the tree and the fleet.
-
-/** The reasons of conditions that waiting alone may not end. */
-const FAULTS = new Set([
-  "CredentialsRefused", "Unauthorized", "QuotaExceeded", "InsufficientCapacity", "InvalidRequest", "NotSupported", "InstanceTerminated", "InstanceStopped",
-  "NodeDeleted", "ClusterClassMissing", "KindNotServed",
-]);
+// The gateway makes reasons.js from the catalogue of reasons.
+import { FAULT_SUFFIX, IS_FAULT } from "./reasons.js";
 
 /** A new Cluster has these conditions with the reason InternalError until machine-svc has reported. */
 const OF_MACHINES = new Set(["WorkersAvailable", "ControlPlaneMachinesReady", "WorkerMachinesReady", "ControlPlaneMachinesUpToDate", "WorkerMachinesUpToDate"]);
@@ -16,8 +12,10 @@ const PATIENCE_MILLIS = 15 * 60_000;
 export function isFault(found) {
   if (!found || found.status === "True") return false;
   if (found.reason === "InternalError") return !OF_MACHINES.has(found.type);
-  // Providers choose their own reasons, so only upstream's way to name them tells the other faults.
-  return FAULTS.has(found.reason) || found.severity === "Error" || /(?<!Inspection|Probe)Failed$|Unsupported|Invalid/.test(found.reason ?? "");
+  // A provider may delete a part on purpose.
+  if (found.reason === "Deleted" && found.severity === "Info") return false;
+  const reason = found.reason ?? "";
+  return found.severity === "Error" || (IS_FAULT.get(reason) ?? (found.status === "False" && reason.endsWith(FAULT_SUFFIX)));
 }
 
 export const isOverdue = (since, now) => now - Date.parse(since) > PATIENCE_MILLIS;

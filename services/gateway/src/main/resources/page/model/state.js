@@ -16,11 +16,14 @@ export const TONES = ["bad", "warn", "busy", "idle", "good"];
 
 const state = (tone, title, found, more) => ({ tone, title, message: found?.message ?? "", reason: found?.reason, since: found?.lastTransitionTime, ...more });
 
+/** The tree shows the fault of a Machine on that Machine, and not on its owners. */
+const isOwnFault = (found) => isFault(found) && found.reason !== "MachineHasFault";
+
 /** The unmet condition that says most: a fault before a wait, and a single step before the sum `Ready`. */
 function tellingCondition(object) {
   const open = conditionsOf(object).filter((found) => found.status !== "True" && !isActivity(found) && found.type !== SNAPSHOTS_CURRENT);
   const steps = [...open.filter((found) => found.type !== "Ready"), ...open];
-  return steps.find(isFault) ?? steps.find((found) => found.message) ?? steps[0];
+  return steps.find(isOwnFault) ?? steps.find((found) => found.message) ?? steps[0];
 }
 
 function deleting(object) {
@@ -36,7 +39,8 @@ function machineState(machine, objects) {
   const host = unmet(machine, "InfrastructureReady");
   const hostStep = host && tellingCondition(follow(objects, machine.spec?.infrastructureRef));
   const bootstrap = unmet(machine, "BootstrapConfigReady");
-  const fault = [host, hostStep, bootstrap, unmet(machine, "NodeReady")].find(isFault) ?? (machine.status?.nodeRef ? undefined : unmet(machine, "FaultFree"));
+  const node = unmet(machine, "NodeReady");
+  const fault = [host, hostStep, bootstrap, node?.status === "False" && node].find(isFault) ?? (machine.status?.nodeRef ? undefined : unmet(machine, "FaultFree"));
   if (fault) return state("bad", "Failed", fault);
   if (isTrue(machine, "Ready")) {
     const outdated = condition(machine, "UpToDate");
@@ -48,8 +52,8 @@ function machineState(machine, objects) {
     if (host) return state("busy", "Provisioning", hostStep ?? host, { since });
     return state("busy", "Booting", unmet(machine, "NodeHealthy"), { since });
   }
-  const problem = host ?? unmet(machine, "NodeReady") ?? unmet(machine, "NodeHealthy") ?? unmet(machine, "Ready");
-  return state(host || problem?.reason === "NodeReadyUnknown" ? "bad" : "busy", "Not ready", problem);
+  const problem = host ?? node ?? unmet(machine, "NodeHealthy") ?? unmet(machine, "Ready");
+  return state(host || isFault(problem) ? "bad" : "busy", "Not ready", problem);
 }
 
 function operationState(object) {
@@ -65,7 +69,7 @@ export function stateOf(object, objects) {
   if (isOperation(object)) return operationState(object);
   if (isPaused(object)) return state("idle", "Paused", condition(object, "Paused"));
   const step = tellingCondition(object);
-  if (isFault(step)) return state("bad", "Failed", step);
+  if (isOwnFault(step)) return state("bad", "Failed", step);
   const blocked = unmet(object, "RemediationAllowed");
   if (blocked) return state("warn", "Blocked", blocked);
   const activity = ["Remediating", "RollingOut", "ScalingUp", "ScalingDown"].find((type) => isTrue(object, type));

@@ -9,20 +9,29 @@ import io.clusterapi.clusterctl.command.CommandTest;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
+import io.clusterapi.model.Mapper;
 import io.clusterapi.model.waiting.Cause;
+import io.clusterapi.model.waiting.ReasonCatalog;
 import io.clusterapi.model.waiting.WaitSource;
 import io.clusterapi.model.waiting.Waits;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each cause reaches {@code describe}, a command that waits, and {@code rollout status}. */
 class EveryCauseTest extends CommandTest {
+  private static final String GAP = "<gap>";
+
   private static List<JsonNode> documents;
 
   @BeforeAll
@@ -44,18 +53,10 @@ class EveryCauseTest extends CommandTest {
             .orElseThrow(() -> new AssertionError("waits.yaml needs a case for " + cause));
     serve("CredentialRotation");
     serve("RolloutPolicy");
-    Map<String, ObjectNode> objects = new LinkedHashMap<>();
-    for (JsonNode layer : List.of(documents.get(0), example.path("objects"))) {
-      layer.forEachEntry(
-          (key, fields) -> merge(objects.computeIfAbsent(key, this::create), fields));
-    }
+    Map<String, ObjectNode> objects = build(example);
     objects.values().forEach(server::put);
 
-    WaitSource source = WaitSource.of(List.copyOf(objects.values()));
-    assertThat(
-            Waits.find(objects.get("Cluster/demo"), source, terminal(folder).clock().instant())
-                .cause())
-        .isEqualTo(cause);
+    assertThat(findCause(objects)).isEqualTo(cause);
     run("describe", "cluster", "demo");
     String answer = out.toString().split("\n\n", 2)[0];
     assertThat(answer.lines()).allMatch(line -> line.length() <= 98);
@@ -83,6 +84,78 @@ class EveryCauseTest extends CommandTest {
     objects.values().forEach(one -> server.put(withNewGeneration(one)));
     assertThat(run("rotate", "cluster", "demo", "--timeout", "0")).isEqualTo(1);
     assertThat(joined(err.toString())).contains("no progress", joined(answer));
+  }
+
+  /** Each reason takes the place of another reason of its cause, in all cases of that cause. */
+  @Test
+  void everyReasonGivesTheCauseThatTheCatalogueLists() throws IOException {
+    List<String> wrong = new ArrayList<>();
+    for (ReasonCatalog.Entry entry : ReasonCatalog.entries()) {
+      if (entry.cause() == Cause.None) {
+        continue;
+      }
+      Set<Cause> answers = EnumSet.noneOf(Cause.class);
+      for (String example : findCasesWithGaps(entry.cause())) {
+        answers.add(findCause(build(Mapper.json().readTree(example.replace(GAP, entry.reason())))));
+      }
+      if (!answers.equals(Set.of(entry.cause()))) {
+        wrong.add("%s gives %s, not %s".formatted(entry.reason(), answers, entry.cause()));
+      }
+    }
+    assertThat(wrong).as("[] means that waits.yaml needs a case with that reason").isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "OddFailed, False, '', CloudCallFails",
+    "OddFailed, Unknown, '', HostPending",
+    "Odd, False, '', HostPending",
+    "Odd, False, Warning, CloudCallFails",
+    "Odd, False, Error, ProviderFault",
+    "Deleted, False, Info, HostPending",
+    "ReconcileFailed, False, '', CloudCallFails",
+    "InstanceProvisionFailed, False, Error, ProviderFault"
+  })
+  void nameAndSeverityDecideWhereTheCatalogueHasNoExactCause(
+      String reason, String status, String severity, Cause cause) throws IOException {
+    Map<String, ObjectNode> objects =
+        build(Mapper.json().readTree(findCasesWithGaps(Cause.HostPending).get(0)));
+    objects
+        .get("AWSMachine/m")
+        .withObject("/status/conditions/0")
+        .put("reason", reason)
+        .put("status", status)
+        .put("severity", severity);
+
+    assertThat(findCause(objects)).isEqualTo(cause);
+  }
+
+  private static List<String> findCasesWithGaps(Cause cause) {
+    String reasons =
+        ReasonCatalog.entries().stream()
+            .filter(entry -> entry.cause() == cause)
+            .map(ReasonCatalog.Entry::reason)
+            .collect(Collectors.joining("|"));
+    return documents.stream()
+        .filter(one -> one.path("cause").asText().equals(cause.name()))
+        .map(one -> one.toString().replaceAll("(reason\\W+)(" + reasons + ")\\b", "$1" + GAP))
+        .filter(text -> text.contains(GAP))
+        .toList();
+  }
+
+  private Map<String, ObjectNode> build(JsonNode example) {
+    Map<String, ObjectNode> objects = new LinkedHashMap<>();
+    for (JsonNode layer : List.of(documents.get(0), example.path("objects"))) {
+      layer.forEachEntry(
+          (key, fields) -> merge(objects.computeIfAbsent(key, this::create), fields));
+    }
+    return objects;
+  }
+
+  private Cause findCause(Map<String, ObjectNode> objects) {
+    WaitSource source = WaitSource.of(List.copyOf(objects.values()));
+    return Waits.find(objects.get("Cluster/demo"), source, terminal(folder).clock().instant())
+        .cause();
   }
 
   private static ObjectNode withNewGeneration(ObjectNode object) {

@@ -125,7 +125,7 @@ final class MachineWaits {
             .since(check.since());
     Reported repair = Reported.of(machine, "OwnerRemediated");
     Optional<Wait> blocked =
-        repair.reason().equals("CannotBeRemediated")
+        repair.cause() == Cause.RepairBlocked
             ? Optional.of(wait.detail(check.sentence() + ". " + repair.sentence()))
             : facts.own(Groups.CLUSTER, "MachineHealthCheck").stream()
                 .filter(any -> repair.status().isEmpty())
@@ -141,7 +141,7 @@ final class MachineWaits {
     String delete = Facts.kubectl("delete", machine);
     Reported fault = Reported.of(machine, Fault.TYPE);
     Reported check = Reported.of(machine, "HealthCheckSucceeded");
-    if (Set.of("NodeDeleted", "NodeReadyUnknown").contains(fault.reason())) {
+    if (fault.cause() == Cause.NodeLost) {
       return Optional.of(
           Wait.of(Cause.NodeLost, "The Node of " + WHO + " is gone or silent")
               .about(machine)
@@ -155,7 +155,7 @@ final class MachineWaits {
               .because(check)
               .then("If its owner does not replace it, delete the Machine", delete));
     }
-    // machine-svc also knows the faults of providers whose reasons have no entry here.
+    // machine-svc also counts a host that is no longer ready after its Node has joined.
     return Optional.of(fault)
         .filter(Reported::isUnmet)
         .filter(any -> Trouble.among(machine, Stream.of(fault)).isEmpty())
@@ -207,19 +207,23 @@ final class MachineWaits {
     Reported deleting = Reported.of(machine, "Deleting");
     String look = Facts.kubectl("describe", machine);
     Wait wait =
-        switch (deleting.reason()) {
-          case "WaitingForPreDrainHook" -> hooked(machine, "pre-drain.");
-          case "WaitingForPreTerminateHook" -> hooked(machine, "pre-terminate.");
-          case "WaitingForReplacement" ->
+        switch (deleting.cause()) {
+          case DeletionHook ->
+              hooked(
+                  machine,
+                  deleting.reason().equals("WaitingForPreDrainHook")
+                      ? "pre-drain."
+                      : "pre-terminate.");
+          case SuccessorPending ->
               Wait.of(Cause.SuccessorPending, WHO + " stays until the control plane can spare it")
                   .then(Waits.BY_ITSELF, look);
-          case "DrainingNode" ->
+          case Draining ->
               Wait.of(Cause.Draining, WHO + " waits for the Pods to leave its Node")
                   .then("If Pods stay, make room for them, or relax their disruption budget", look)
                   .then(
                       "To end the Pods without a drain",
                       annotate(machine, "machine.cluster.x-k8s.io/exclude-node-draining=true"));
-          case "WaitingForVolumeDetach" ->
+          case VolumesAttached ->
               Wait.of(Cause.VolumesAttached, WHO + " waits for its volumes to detach")
                   .then("If they stay, check the cluster's CSI driver", look);
           default -> deleting(machine);

@@ -35,6 +35,10 @@ record Reported(
         condition.path("lastTransitionTime").asText(""));
   }
 
+  Cause cause() {
+    return ReasonCatalog.causeOf(reason);
+  }
+
   boolean isTrue() {
     return status.equals(Conditions.TRUE);
   }

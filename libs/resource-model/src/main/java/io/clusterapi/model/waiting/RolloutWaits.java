@@ -128,17 +128,17 @@ final class RolloutWaits {
 
   private Wait explain(RolloutWait waiting, String held) {
     String says = "It " + waiting.message();
-    return switch (Objects.toString(waiting.reason(), "")) {
-      case RolloutWait.WINDOW -> findCalendar(held).orElseGet(() -> unseenWindow(held, says));
-      case "PolicyConflict", "PolicyNotFound" -> unclear(held).detail(says);
-      case "Paused" -> paused(held);
-      case "PreflightFailed" ->
+    return switch (ReasonCatalog.causeOf(waiting.reason())) {
+      case WindowClosed -> findCalendar(held).orElseGet(() -> unseenWindow(held, says));
+      case PolicyUnclear -> unclear(held).detail(says);
+      case Paused -> paused(held);
+      case PreflightFailed ->
           Wait.of(Cause.PreflightFailed, held + " by its pre-flight")
               .about(facts.cluster())
               .detail(says)
               .then("Follow the remedy of each finding. This shows them", preflight())
               .then("To accept all findings", waiver());
-      case "PreflightRunning" ->
+      case PreflightRunning ->
           Wait.of(Cause.PreflightRunning, held + " until its pre-flight has run")
               .about(facts.cluster())
               .detail(says)

@@ -2,12 +2,8 @@ package io.clusterapi.model.waiting;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.conditions.Conditions;
-import io.clusterapi.model.conditions.Fault;
-import io.clusterapi.model.conditions.Referenced;
 import java.util.Comparator;
 import java.util.EnumSet;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -17,68 +13,19 @@ import java.util.stream.Stream;
  * messages never do.
  */
 record Trouble(Cause cause, JsonNode object, Reported condition) {
-  private static final Map<String, Cause> BY_REASON = new HashMap<>();
-
-  static {
-    enter(Cause.CredentialsRefused, "CredentialsRefused", "Unauthorized", "CredentialsNotFound");
-    enter(Cause.QuotaExceeded, "QuotaExceeded");
-    enter(Cause.NoCapacity, "InsufficientCapacity", "PoolExhausted");
-    enter(
-        Cause.RequestRefused,
-        "InvalidRequest",
-        "NotSupported",
-        "NotPermitted",
-        "ImageMissing",
-        "ImagePullFailed",
-        "PublishedPortTaken");
-    enter(
-        Cause.ProviderFault,
-        "ControlledByOther",
-        "EngineNotSupported",
-        "HostNotTakenOver",
-        "KindNotInstalled",
-        "KindNotUsable",
-        "LoadBalancerExited",
-        "LoadBalancerUnreachable",
-        "RemainsNotAdopted");
-    enter(Cause.BootstrapFailed, "BootstrapFailed");
-    enter(Cause.HostStopped, "InstanceStopped", "ContainerStopped");
-    enter(
-        Cause.HostGone,
-        "InstanceTerminated",
-        "Vanished",
-        "MachineNotFound",
-        "NotFoundByBIOSUUID",
-        Referenced.DELETED);
-    enter(Cause.KindNotServed, Fault.KIND_NOT_SERVED);
-    enter(Cause.ObjectMissing, "TemplateDoesNotExist", "WaitingForTemplate");
-    enter(Cause.PlanningFails, "InternalError");
-    enter(
-        Cause.CloudCallFails,
-        "AlreadyExists",
-        "CredentialsUnavailable",
-        "DependencyViolation",
-        "NotFound",
-        "NotYetPossible",
-        "OutcomeUnknown",
-        "PoolNotReady",
-        "RefusedByHost",
-        "Throttled",
-        "VCenterUnreachable");
-  }
+  /** These say only that something has failed. */
+  private static final Set<Cause> GENERAL = EnumSet.of(Cause.CloudCallFails, Cause.ProviderFault);
 
   /** These are no failures of an object that is being deleted. */
   private static final Set<Cause> ENDS =
       EnumSet.of(Cause.HostGone, Cause.HostStopped, Cause.BootstrapFailed, Cause.ObjectMissing);
 
-  /** A lasting failure comes before one that may pass, and a known reason before any other. */
+  /** A lasting failure comes first, then an exact cause, then a condition with a known reason. */
   static final Comparator<Trouble> WORST_FIRST =
       Comparator.comparing((Trouble one) -> !one.lasts())
-          .thenComparing(one -> !BY_REASON.containsKey(one.condition.reason()));
-
-  private static void enter(Cause cause, String... reasons) {
-    Stream.of(reasons).forEach(reason -> BY_REASON.put(reason, cause));
-  }
+          .thenComparing(one -> GENERAL.contains(one.cause))
+          .thenComparing(
+              one -> one.condition.type().isEmpty() || one.condition.cause() != one.cause);
 
   /** The worst failure of a provider's object. */
   static Optional<Trouble> of(JsonNode object) {
@@ -106,16 +53,26 @@ record Trouble(Cause cause, JsonNode object, Reported condition) {
   }
 
   private static Optional<Cause> classify(Reported condition) {
-    String reason = condition.reason();
-    Cause known = BY_REASON.get(reason);
-    if (condition.severity().equals("Error") && (known == null || known == Cause.CloudCallFails)) {
+    Cause listed = condition.cause();
+    String severity = condition.severity();
+    if (listed.isFailureOfProvider() && listed != Cause.CloudCallFails) {
+      // A provider may delete a part on purpose, such as a bastion that is no longer wanted.
+      return Optional.of(listed)
+          .filter(any -> listed != Cause.HostGone || !severity.equals("Info"));
+    }
+    if (severity.equals("Error")) {
       return Optional.of(Cause.ProviderFault);
     }
-    // A new name takes minutes to resolve, and AWS' provider calls that wait a warning.
     boolean fails =
-        (condition.severity().equals("Warning") && !reason.equals("WaitForDNSNameResolve"))
-            || (reason.endsWith("Failed") && condition.status().equals(Conditions.FALSE));
-    return Optional.ofNullable(known == null && fails ? Cause.CloudCallFails : known);
+        switch (listed) {
+          case CloudCallFails -> true;
+          // AWS' provider calls the wait for a new name a warning. MachineWaits tells the others.
+          case CloudAtWork, NodeLost, Unhealthy -> false;
+          default ->
+              severity.equals("Warning")
+                  || ReasonCatalog.isFault(condition.status(), condition.reason());
+        };
+    return fails ? Optional.of(Cause.CloudCallFails) : Optional.empty();
   }
 
   boolean lasts() {

@@ -78,7 +78,7 @@ public final class Waits {
 
   private Wait ofDeletion() {
     Reported deleting = Reported.of(cluster, "Deleting");
-    if (deleting.reason().equals("WaitingForBeforeDeleteHook")) {
+    if (deleting.cause() == Cause.ExtensionHook) {
       return hook(deleting);
     }
     return first(
@@ -161,14 +161,14 @@ public final class Waits {
     String name = named.path("name").asText();
     String namespace = named.path("namespace").asText(Facts.namespace(cluster));
     Optional<Wait> wait =
-        switch (topology.reason()) {
-          case "ClusterClassNotReconciled" ->
+        switch (topology.cause()) {
+          case ClassNotReady ->
               Optional.of(
                   Wait.of(Cause.ClassNotReady, "The cluster waits for ClusterClass " + name)
                       .then(
                           "Create or correct the class, or name another",
                           Facts.kubectl("describe", "ClusterClass", name, namespace)));
-          case "ReconcileFailed" ->
+          case TopologyFailed ->
               Optional.of(
                   Wait.of(Cause.TopologyFailed, "ClusterClass " + name + " cannot be applied")
                       .then(
@@ -181,7 +181,7 @@ public final class Waits {
 
   private Optional<Wait> findTopologyHold() {
     Reported topology = Reported.of(cluster, TOPOLOGY);
-    if (topology.reason().endsWith("sUpgradeDeferred")) {
+    if (topology.cause() == Cause.UpgradeDeferred) {
       return Optional.of(
           Wait.of(Cause.UpgradeDeferred, "The upgrade of some workers is deferred")
               .about(cluster)
@@ -217,7 +217,7 @@ public final class Waits {
 
   private Optional<Wait> findUnserved() {
     return Reported.unmet(cluster, Fault.TYPE)
-        .filter(fault -> fault.reason().equals(Fault.KIND_NOT_SERVED))
+        .filter(fault -> fault.cause() == Cause.KindNotServed)
         .map(fault -> new Trouble(Cause.KindNotServed, cluster, fault).toWait(facts));
   }
 
@@ -310,7 +310,7 @@ public final class Waits {
   static Optional<Trouble> findPlanningFailure(JsonNode object) {
     return Stream.of("Available", "Ready")
         .flatMap(type -> Reported.unmet(object, type).stream())
-        .filter(condition -> condition.reason().equals("InternalError"))
+        .filter(condition -> condition.cause() == Cause.PlanningFails)
         .findFirst()
         .map(condition -> new Trouble(Cause.PlanningFails, object, condition));
   }

@@ -100,6 +100,10 @@ public final class PageFiles {
   }
 
   private Optional<PageFile> load(String name, String type) throws IOException {
+    if (name.equals(ReasonsModule.NAME)) {
+      return Optional.of(
+          cached.computeIfAbsent(name, any -> PageFile.of(type, ReasonsModule.render())));
+    }
     Optional<Path> override = folder.map(root -> root.resolve(name)).filter(Files::isRegularFile);
     if (override.isPresent()) {
       return Optional.of(PageFile.of(type, Files.readAllBytes(override.get())));

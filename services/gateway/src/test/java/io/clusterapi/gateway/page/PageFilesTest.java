@@ -73,6 +73,13 @@ class PageFilesTest {
   }
 
   @Test
+  void thePageGetsTheFaultsOfTheCatalogue() {
+    assertThat(get("/page/model/reasons.js", "Accept", "*/*").body().toString())
+        .contains(
+            "[\"ImageMissing\",true]", "[\"ProbeFailed\",false]", "FAULT_SUFFIX = \"Failed\"");
+  }
+
+  @Test
   void nothingOutsideThePageIsServed() {
     for (String path :
         List.of(

@@ -1,46 +1,19 @@
 package io.clusterapi.machine.planning.machine;
 
 import io.clusterapi.events.NodeObserved;
-import io.clusterapi.machine.planning.state.MachineReason;
 import io.clusterapi.machine.planning.state.Objects;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.conditions.Fault;
-import io.clusterapi.model.conditions.Referenced;
 import io.clusterapi.model.core.Machine;
+import io.clusterapi.model.waiting.ReasonCatalog;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Tells a broken Machine from a Machine that only waits, for the condition {@link Fault}. */
 public final class MachineFaults {
   private static final String INFRASTRUCTURE = "InfrastructureReady";
   private static final String BOOTSTRAP = "BootstrapConfigReady";
-
-  /** The providers' reasons for problems that waiting alone may not end. */
-  private static final Set<String> OF_PROVIDERS =
-      Set.of(
-          "Unauthorized",
-          "CredentialsRefused",
-          "QuotaExceeded",
-          "InsufficientCapacity",
-          "InvalidRequest",
-          "NotSupported",
-          "NotPermitted",
-          "InternalError",
-          "InstanceTerminated",
-          "InstanceStopped",
-          "ContainerStopped",
-          "MachineNotFound",
-          "NotFoundByBIOSUUID",
-          "Deleted",
-          "KindNotInstalled",
-          "KindNotUsable",
-          Referenced.DELETED);
-
-  /** The Node is gone, or its kubelet no longer reports. */
-  private static final Set<String> OF_NODES =
-      Set.of(MachineReason.NodeDeleted.name(), MachineReason.NodeReadyUnknown.name());
 
   private MachineFaults() {}
 
@@ -52,13 +25,13 @@ public final class MachineFaults {
     Optional<Condition> host = unmet(machine, INFRASTRUCTURE);
     Optional<Condition> bootstrap = unmet(machine, BOOTSTRAP);
     return Stream.concat(host.stream().flatMap(sum -> withSteps(sum, summary)), bootstrap.stream())
-        .filter(MachineFaults::isFaultOfProvider)
+        .filter(MachineFaults::isFault)
         .findFirst()
         .or(() -> host.filter(sum -> machine.getStatus().nodeRef != null && !isWait(sum)))
         .or(
             () ->
                 unmet(machine, "NodeReady")
-                    .filter(node -> OF_NODES.contains(node.getReason()))
+                    .filter(MachineFaults::isFault)
                     .filter(any -> summary.node().filter(MachineFaults::isUnreported).isEmpty()))
         .or(() -> unmet(machine, "HealthCheckSucceeded"))
         .map(cause -> Fault.of(cause.getReason(), cause.getMessage()))
@@ -100,9 +73,8 @@ public final class MachineFaults {
     return host.getReason().startsWith("Waiting") || host.getReason().endsWith("Pending");
   }
 
-  /** Providers choose their own reasons. By upstream's convention, a failure's ends in "Failed". */
-  public static boolean isFaultOfProvider(Condition condition) {
-    return OF_PROVIDERS.contains(condition.getReason()) || condition.getReason().endsWith("Failed");
+  public static boolean isFault(Condition condition) {
+    return ReasonCatalog.isFault(condition.getStatus(), condition.getReason());
   }
 
   private static Optional<Condition> unmet(Machine machine, String type) {

@@ -79,7 +79,7 @@ final class PoolConditions {
                 .or(
                     () ->
                         Optional.of(infrastructure)
-                            .filter(MachineFaults::isFaultOfProvider)
+                            .filter(MachineFaults::isFault)
                             .map(cause -> Fault.of(cause.getReason(), cause.getMessage())))
                 .or(() -> MachineFaults.among(counted)),
             status.observedGeneration,

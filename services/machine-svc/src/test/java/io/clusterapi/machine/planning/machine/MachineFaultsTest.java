@@ -2,6 +2,7 @@ package io.clusterapi.machine.planning.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.events.Condition;
 import io.clusterapi.events.ConditionStatus;
 import io.clusterapi.events.InfraMachineObserved;
@@ -10,8 +11,14 @@ import io.clusterapi.events.WorkersObserved;
 import io.clusterapi.machine.planning.MachineFixture;
 import io.clusterapi.machine.planning.World;
 import io.clusterapi.machine.planning.pool.PoolWorld;
+import io.clusterapi.model.Mapper;
 import io.clusterapi.model.core.Machine;
+import io.clusterapi.model.waiting.Cause;
+import io.clusterapi.model.waiting.ReasonCatalog;
+import io.clusterapi.model.waiting.WaitSource;
+import io.clusterapi.model.waiting.Waits;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -42,6 +49,36 @@ class MachineFaultsTest extends MachineFixture {
     world.cluster.reconcile();
     assertThat(reason(TYPE)).isEmpty();
     assertThat(reported()).isEmpty();
+  }
+
+  @Test
+  void eachReasonOfAHostGivesTheFaultAndTheCauseThatTheCatalogueLists() {
+    start();
+    ObjectNode cluster = Mapper.json().createObjectNode().put("kind", "Cluster");
+    cluster.putObject("metadata").put("name", machine().getSpec().clusterName);
+    List<String> wrong = new ArrayList<>();
+    for (ReasonCatalog.Entry entry : ReasonCatalog.entries()) {
+      if (entry.cause().isFailureOfProvider() || entry.cause() == Cause.HostPending) {
+        host(unmet("Ready", entry.reason(), ""));
+        WaitSource source = WaitSource.of(List.of(Mapper.toTree(machine())));
+        Cause cause = Waits.find(cluster, source, Instant.EPOCH).cause();
+        boolean fault = reason(TYPE).equals(entry.reason());
+        if (cause != entry.cause() || fault != entry.fault()) {
+          wrong.add("%s: cause %s, fault %s".formatted(entry.reason(), cause, fault));
+        }
+      }
+    }
+    assertThat(wrong).isEmpty();
+  }
+
+  @Test
+  void anUnknownReasonIsAFaultIfItEndsInFailed() {
+    start();
+    host(unmet("Ready", "Odd", ""));
+    assertThat(reason(TYPE)).isEmpty();
+
+    host(unmet("Ready", "OddFailed", ""));
+    assertThat(reason(TYPE)).isEqualTo("OddFailed");
   }
 
   @Test
