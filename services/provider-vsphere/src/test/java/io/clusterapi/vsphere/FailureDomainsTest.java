@@ -15,17 +15,24 @@ import io.clusterapi.model.infrastructure.vsphere.VSphereFailureDomainSpec;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachineTemplate;
 import io.clusterapi.provider.contract.OnSimulator;
 import io.clusterapi.provider.contract.ProviderRun;
+import io.clusterapi.provider.driver.LookedUpDriver;
+import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.lifecycle.Marks;
+import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.PartState;
+import io.clusterapi.provider.part.PartWatchRequest;
 import io.clusterapi.provider.part.Parts;
 import io.clusterapi.provider.part.Sighting;
 import io.clusterapi.vsphere.planning.DeploymentZones;
+import io.clusterapi.vsphere.planning.PartKinds;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Deployment zones, from their declaration to the hosts of machines. */
@@ -288,20 +295,71 @@ class FailureDomainsTest extends OnSimulator<VSphereFixture> {
   }
 
   @Test
+  void aTemplateMayNameTheVCenterOfItsZoneByAnAlias() {
+    template.getSpec().template.spec.server = "alias.example.internal";
+    ProviderRun run = declared();
+    untilProvisioned(run);
+    placed(run, "w-0", "zone-b");
+    runUncheckedInZoneA(run, "w-1");
+    run.restart();
+    run.during(Duration.ofMinutes(2));
+
+    assertThat(host("w-0")).isIn("host-22", "host-23");
+    assertThat(run.complaints()).isEmpty();
+    assertThat(made("virtual-machine")).isEqualTo(2);
+    run.delete();
+  }
+
+  @Test
   void aTemplateOfAnotherVCenterGetsNoHostInAZone() {
     template.getSpec().template.spec.server = "second.example.internal";
     ProviderRun run = declared();
     untilProvisioned(run);
+    runUncheckedInZoneA(run, "w-1");
+    run.during(Duration.ofMinutes(2));
+
+    // All names lead to one simulator, so the cluster's vCenter gets another identity.
+    fixture.replaceDrivers(
+        driver -> driver.kind().equals(PartKinds.VCENTER) ? new AnotherVCenter() : driver);
+    run.restart();
+    untilSaid(run, "its host runs on vCenter second.example.internal");
     run.provision("w-0", false, "zone-a");
     untilSaid(run, "spec.server is second.example.internal", "zone-a", "vcenter.example.internal");
-    assertThat(live()).isEmpty();
-
-    run.provision("w-1", false, "");
-    run.until("it is provisioned", () -> run.provisioned("w-1"));
-    run.edit(
-        run.machineObject("w-1"), next -> Marks.annotate(next, Marks.FAILURE_DOMAIN, "zone-a"));
-    untilSaid(run, "its host runs on vCenter second.example.internal");
+    assertThat(made("virtual-machine")).isEqualTo(1);
     assertThat(run.complaints()).filteredOn(text -> text.startsWith("Ready")).hasSize(1);
+
+    fixture.replaceDrivers(driver -> driver);
+    run.restart();
+    run.until("both names lead to one vCenter again", () -> run.provisioned("w-0"));
+    assertThat(run.complaints()).isEmpty();
+    assertThat(made("virtual-machine")).isEqualTo(2);
+  }
+
+  private static final class AnotherVCenter extends LookedUpDriver {
+    @Override
+    public String kind() {
+      return PartKinds.VCENTER;
+    }
+
+    @Override
+    public Uni<Optional<String>> find(PartTry attempt) {
+      return Uni.createFrom().item(Optional.of("another"));
+    }
+
+    @Override
+    public Uni<List<Sighting>> observe(Account account, List<PartWatchRequest> parts) {
+      Map<String, String> identity = Map.of(PartKinds.VCENTER_UUID, "another");
+      return Uni.createFrom()
+          .item(List.of(Sighting.of(parts.get(0).id(), Sighting.Presence.READY, identity)));
+    }
+  }
+
+  /** Release 0.5 did not compare the vCenters. */
+  private static void runUncheckedInZoneA(ProviderRun run, String machine) {
+    run.provision(machine, false, "");
+    run.until("it is provisioned", () -> run.provisioned(machine));
+    run.edit(
+        run.machineObject(machine), next -> Marks.annotate(next, Marks.FAILURE_DOMAIN, "zone-a"));
   }
 
   @Test

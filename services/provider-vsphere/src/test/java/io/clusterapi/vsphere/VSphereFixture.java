@@ -49,6 +49,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.UnaryOperator;
 
 /** vSphere for the contract suite. */
 class VSphereFixture implements ProviderFixture {
@@ -59,6 +60,7 @@ class VSphereFixture implements ProviderFixture {
   private volatile String password = "simulated-password";
   private volatile boolean credentials = true;
   private volatile boolean identities = true;
+  private UnaryOperator<PartDriver> replacement = driver -> driver;
   private int declarations;
   private URI endpoint;
   private VSphereCalls calls;
@@ -96,6 +98,11 @@ class VSphereFixture implements ProviderFixture {
   /** The address of vCenter. */
   URI address(Simulator simulator) {
     return simulator.uri();
+  }
+
+  /** Takes effect at the next start. */
+  void replaceDrivers(UnaryOperator<PartDriver> next) {
+    replacement = next;
   }
 
   /** Changes the password in the Secret. */
@@ -146,7 +153,10 @@ class VSphereFixture implements ProviderFixture {
             around.limiter(),
             scheduler);
     return VSphereDrivers.all(
-        calls, around.bootstrapData(), around.clock(), SteadyClock.with(around.clock()));
+            calls, around.bootstrapData(), around.clock(), SteadyClock.with(around.clock()))
+        .stream()
+        .map(replacement)
+        .toList();
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.clusterapi.provider.part.PartWatchRequest;
 import io.clusterapi.provider.part.Sighting;
 import io.clusterapi.provider.part.Sighting.Presence;
 import io.clusterapi.vsphere.cloud.client.VSphereCalls;
+import io.clusterapi.vsphere.cloud.client.XmlNode;
 import io.clusterapi.vsphere.planning.PartKinds;
 import io.smallrye.mutiny.Uni;
 import java.util.List;
@@ -35,9 +36,7 @@ final class VCenterDriver extends LookedUpDriver {
 
   @Override
   public Uni<PartOutcome> configure(PartTry attempt, String id) {
-    return calls
-        .about(attempt.account())
-        .map(about -> PartOutcome.ready(id, Map.of("version", about.at("apiVersion"))));
+    return calls.about(attempt.account()).map(about -> PartOutcome.ready(id, attributes(about)));
   }
 
   /** All clusters of an account share one question. */
@@ -48,17 +47,17 @@ final class VCenterDriver extends LookedUpDriver {
         .map(
             about ->
                 parts.stream()
-                    .map(
-                        part ->
-                            Sighting.of(
-                                part.id(),
-                                Presence.READY,
-                                Map.of("version", about.at("apiVersion"))))
+                    .map(part -> Sighting.of(part.id(), Presence.READY, attributes(about)))
                     .toList());
   }
 
   @Override
   public Set<String> incidentalAttributes() {
-    return Set.of("version");
+    return Set.of("version", PartKinds.VCENTER_UUID);
+  }
+
+  private static Map<String, String> attributes(XmlNode about) {
+    return Map.of(
+        "version", about.at("apiVersion"), PartKinds.VCENTER_UUID, about.at("instanceUuid"));
   }
 }

@@ -50,16 +50,18 @@ public final class VSphereMachineController
     if (change instanceof IPAddress address) {
       return address.getSpec().claimRef.name.startsWith(prefix);
     }
-    return listsHostsOfAZone(change) || super.isAffectedBy(object, change);
+    return locatesAZone(change) || super.isAffectedBy(object, change);
   }
 
   @Override
   public Optional<Index.Selection<VSphereMachine, ?>> findCandidates(Object change) {
-    return listsHostsOfAZone(change) ? Optional.empty() : super.findCandidates(change);
+    return locatesAZone(change) ? Optional.empty() : super.findCandidates(change);
   }
 
-  private static boolean listsHostsOfAZone(Object change) {
-    return change instanceof Sighting seen && seen.attributes().containsKey(DeploymentZones.HOSTS);
+  private static boolean locatesAZone(Object change) {
+    return change instanceof Sighting seen
+        && (seen.attributes().containsKey(DeploymentZones.HOSTS)
+            || seen.attributes().containsKey(PartKinds.VCENTER_UUID));
   }
 
   @Override
@@ -133,7 +135,7 @@ public final class VSphereMachineController
   @Override
   protected DesiredParts desired(
       VSphereMachine object, HostContext<VSphereCluster> context, Parts parts) {
-    return new MachineParts(object, context, parts).desired(PoolAddresses.NONE);
+    return new MachineParts(object, context, parts).desired(PoolAddresses.NONE, Optional.empty());
   }
 
   @Override
@@ -143,7 +145,9 @@ public final class VSphereMachineController
       Parts parts,
       ClusterSnapshot snapshot) {
     MachineParts machine = new MachineParts(object, context, parts);
-    return machine.desired(new AddressClaims(object, snapshot).addresses(machine.placed()));
+    return machine.desired(
+        new AddressClaims(object, snapshot).addresses(machine.placed()),
+        new ZoneFit(object.getSpec(), context).serverToCompare(snapshot));
   }
 
   @Override

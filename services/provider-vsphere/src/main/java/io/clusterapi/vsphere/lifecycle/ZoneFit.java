@@ -8,6 +8,8 @@ import io.clusterapi.provider.lifecycle.InfraMachineController.HostContext;
 import io.clusterapi.provider.part.PartState;
 import io.clusterapi.provider.part.Sighting;
 import io.clusterapi.vsphere.planning.DeploymentZones;
+import io.clusterapi.vsphere.planning.Params;
+import io.clusterapi.vsphere.planning.PartKinds;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,13 +20,21 @@ record ZoneFit(VSphereMachineSpec spec, HostContext<VSphereCluster> context) {
     if (zone().isEmpty()) {
       return Unsupported.noAddress(spec);
     }
-    if (namesAnotherServer()) {
-      return Optional.of(
-          "spec.server is %s, but failure domain %s is on %s: leave the field out in a new template"
-              .formatted(spec.server, zone(), context.cluster().getSpec().server));
-    }
     return Unsupported.noAddress(DeploymentZones.placed(spec, context.clusterParts(), zone()))
         .map(text -> "In failure domain " + zone() + ": " + text);
+  }
+
+  /** The zone's vCenter, if the machine's server has another name. That name may be an alias. */
+  Optional<Params.ZoneServer> serverToCompare(ClusterSnapshot snapshot) {
+    if (zone().isEmpty() || !namesAnotherServer()) {
+      return Optional.empty();
+    }
+    return context
+        .clusterParts()
+        .part(PartKinds.KEY_VCENTER)
+        .map(part -> latest(part, PartKinds.VCENTER_UUID, snapshot))
+        .filter(uuid -> !uuid.isEmpty())
+        .map(uuid -> new Params.ZoneServer(zone(), context.cluster().getSpec().server, uuid));
   }
 
   /** The warning for a virtual machine that runs elsewhere. DRS places it only when it starts. */
@@ -33,25 +43,25 @@ record ZoneFit(VSphereMachineSpec spec, HostContext<VSphereCluster> context) {
     if (zone().isEmpty() || !machine.ready() || host.isEmpty()) {
       return Optional.empty();
     }
-    if (namesAnotherServer()) {
+    if (namesAnotherServer() && machine.attribute(PartKinds.ON_ANOTHER_VCENTER).equals("true")) {
       return Optional.of(HostPlacement.describe(context.request(), "on vCenter " + spec.server));
     }
     String place =
         "outside it, on ESXi host " + machine.attributes().getOrDefault("hostName", host);
     return DeploymentZones.find(context.clusterParts(), zone())
-        .map(part -> hostsOf(part, snapshot))
+        .map(part -> latest(part, DeploymentZones.HOSTS, snapshot))
         .filter(hosts -> !hosts.isEmpty() && !List.of(hosts.split(",")).contains(host))
         .map(hosts -> HostPlacement.describe(context.request(), place));
   }
 
   /** The cluster's parts get a sighting only after the round in which the machine hears of it. */
-  private String hostsOf(PartState zone, ClusterSnapshot snapshot) {
-    String key = Sighting.observationKey(context.cluster().getMetadata().getUid(), zone.key());
+  private String latest(PartState part, String attribute, ClusterSnapshot snapshot) {
+    String key = Sighting.observationKey(context.cluster().getMetadata().getUid(), part.key());
     return snapshot
         .observation(Sighting.class, key)
-        .filter(seen -> seen.knownAsOf() == zone.asOf())
-        .map(seen -> seen.attributes().get(DeploymentZones.HOSTS))
-        .orElse(zone.attribute(DeploymentZones.HOSTS));
+        .filter(seen -> seen.knownAsOf() == part.asOf())
+        .map(seen -> seen.attributes().get(attribute))
+        .orElse(part.attribute(attribute));
   }
 
   private String zone() {

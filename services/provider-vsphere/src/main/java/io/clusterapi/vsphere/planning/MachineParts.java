@@ -62,10 +62,10 @@ public final class MachineParts {
    * Irreplaceable: if the virtual machine is gone, the Machine has failed and its owner replaces
    * it.
    */
-  public DesiredParts desired(PoolAddresses addresses) {
+  public DesiredParts desired(PoolAddresses addresses, Optional<Params.ZoneServer> zoneServer) {
     return DesiredParts.all(
         List.of(
-            PartSpec.of(PartKinds.KEY_MACHINE, PartKinds.MACHINE, parameters(addresses))
+            PartSpec.of(PartKinds.KEY_MACHINE, PartKinds.MACHINE, parameters(addresses, zoneServer))
                 .watched()
                 .irreplaceable()));
   }
@@ -79,7 +79,8 @@ public final class MachineParts {
     return before.isPresent();
   }
 
-  private Params.Machine parameters(PoolAddresses addresses) {
+  private Params.Machine parameters(
+      PoolAddresses addresses, Optional<Params.ZoneServer> zoneServer) {
     String namespace = machine.getMetadata().getNamespace();
     return new Params.Machine(
         name(machine, context.request().machine()),
@@ -94,7 +95,8 @@ public final class MachineParts {
         powerOff(spec),
         spec.customVMXKeys == null ? Map.of() : new TreeMap<>(spec.customVMXKeys),
         marks(namespace),
-        spec.tagIDs == null ? List.of() : spec.tagIDs);
+        spec.tagIDs == null ? List.of() : spec.tagIDs,
+        zoneServer.orElse(null));
   }
 
   private static Params.PowerOff powerOff(VSphereMachineSpec spec) {

@@ -147,10 +147,14 @@ public final class Params {
    */
   public record PowerOff(String mode, int softTimeoutSeconds) {}
 
+  /** The vCenter of a machine's zone, with the name that the cluster gives it. */
+  public record ZoneServer(String zone, String server, String instanceUuid) {}
+
   /**
    * @param options further advanced options
    * @param marks options that name the owner
    * @param tags URNs of tags
+   * @param zoneServer null unless the driver must compare it with the machine's own server
    */
   public record Machine(
       String name,
@@ -164,5 +168,6 @@ public final class Params {
       PowerOff powerOff,
       Map<String, String> options,
       Map<String, String> marks,
-      List<String> tags) {}
+      List<String> tags,
+      @JsonInclude(JsonInclude.Include.NON_NULL) ZoneServer zoneServer) {}
 }

@@ -9,5 +9,11 @@ public final class PartKinds {
   public static final String KEY_VCENTER = "vcenter";
   public static final String KEY_MACHINE = "virtual-machine";
 
+  /** Attribute of a vCenter: its latest identity. The part's identifier keeps the first. */
+  public static final String VCENTER_UUID = "instanceUuid";
+
+  /** Attribute of a virtual machine: "true" if its zone belongs to another vCenter. */
+  public static final String ON_ANOTHER_VCENTER = "onAnotherVCenter";
+
   private PartKinds() {}
 }

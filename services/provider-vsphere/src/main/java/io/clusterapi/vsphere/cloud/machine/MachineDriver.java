@@ -49,6 +49,7 @@ public final class MachineDriver implements PartDriver {
   private final ClonesUnderWay underWay;
   private final VmGroups groups;
   private final StoragePolicies policies;
+  private final ZoneServerCheck zoneServer;
 
   public MachineDriver(
       VSphereCalls calls, BootstrapData bootstrap, Clock wall, SteadyClock steady) {
@@ -61,6 +62,7 @@ public final class MachineDriver implements PartDriver {
     this.underWay = new ClonesUnderWay(calls);
     this.groups = new VmGroups(calls);
     this.policies = new StoragePolicies(calls, steady);
+    this.zoneServer = new ZoneServerCheck(calls);
   }
 
   @Override
@@ -110,8 +112,9 @@ public final class MachineDriver implements PartDriver {
   @Override
   public Uni<String> create(PartTry attempt) {
     Params.Machine machine = attempt.parameters(Params.Machine.class);
-    return inventory
-        .placement(attempt.account(), machine)
+    return zoneServer
+        .require(attempt.account(), machine.zoneServer())
+        .chain(() -> inventory.placement(attempt.account(), machine))
         .flatMap(found -> policies.placed(attempt.account(), machine, found, inventory))
         .flatMap(
             placement ->
@@ -162,7 +165,8 @@ public final class MachineDriver implements PartDriver {
             found ->
                 found.poweredOn()
                     ? Uni.createFrom().item(outcome(found, wanted))
-                    : bringUp(attempt.account(), found, wanted));
+                    : bringUp(attempt.account(), found, wanted))
+        .flatMap(outcome -> zoneServer.report(attempt.account(), wanted.zoneServer(), outcome));
   }
 
   private Uni<VirtualMachine> required(Account account, String id) {
@@ -293,6 +297,7 @@ public final class MachineDriver implements PartDriver {
   /** DRS moves machines, and the guest reports the addresses of its Services too. */
   @Override
   public Set<String> incidentalAttributes() {
-    return Set.of("host", Observation.HOST_NAME, "object", "networks");
+    return Set.of(
+        "host", Observation.HOST_NAME, "object", "networks", PartKinds.ON_ANOTHER_VCENTER);
   }
 }

@@ -46,7 +46,7 @@ class CloneSpecTest {
     return CloneSpec.of(
         new Params.Machine(
             "w-0", "uuid", null, null, hardware, List.of(), List.of(), null, null, Map.of(),
-            Map.of(), List.of()),
+            Map.of(), List.of(), null),
         placement,
         Map.of(),
         newest);

@@ -74,7 +74,8 @@ class GuestMetadataTest {
             null,
             Map.of(),
             Map.of(),
-            List.of());
+            List.of(),
+            null);
     String encoded =
         GuestMetadata.of(machine, "bios", Collections.nCopies(devices.length, "00:50:56:00:00:01"));
     return new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8);
