@@ -41,6 +41,26 @@ class MachinesOnSimulatorTest extends MaasOnSimulator {
   }
 
   @Test
+  void aNoteSaysThatTheZoneOfTheMachineOverridesTheTemplate() {
+    MaasMachineTemplate template = MaasFixture.template();
+    template.getSpec().template.spec.failureDomain = "az2";
+    ProviderRun run = provisioned(MaasFixture.cluster(), template);
+    run.provision("other", false, "az3");
+    run.provision("same", false, "az2");
+    run.provision("none", false, "");
+    untilSaid(run, "spec.failureDomain is az2, but Machine other names az3");
+    run.until("all are provisioned", () -> run.machines().stream().allMatch(run::provisioned));
+
+    assertThat(machine(run, "other").getSpec().providerID).startsWith("maas:///az3/");
+    var conditions = machine(run, "other").getStatus().conditions;
+    assertThat(conditions).allMatch(condition -> condition.getStatus().equals("True"));
+    assertThat(Conditions.message(conditions, "Ready")).containsOnlyOnce("other names az3");
+    for (String name : List.of("same", "none")) {
+      assertThat(Conditions.message(machine(run, name).getStatus().conditions, "Ready")).isEmpty();
+    }
+  }
+
+  @Test
   void ignitionIsRefusedByNameAndTheHostIsReleased() {
     ProviderRun run = provisioned();
     run.provision("w-0", false, "");

@@ -95,6 +95,14 @@ final class MaasConditions {
     return isTrue(READY);
   }
 
+  /** Adds a line to the message of Ready, after {@link #summarize}. Its status stays. */
+  MaasConditions addNote(String note) {
+    String message = (Conditions.message(conditions, READY) + "\n" + note).strip();
+    return Conditions.isTrue(conditions, READY)
+        ? isTrue(READY, message)
+        : isFalse(READY, Conditions.reason(conditions, READY), message);
+  }
+
   List<Condition> list() {
     return conditions;
   }

@@ -12,6 +12,7 @@ import io.clusterapi.model.infrastructure.maas.MaasMachineSpec;
 import io.clusterapi.model.infrastructure.maas.MaasMachineStatus;
 import io.clusterapi.model.infrastructure.maas.MaasMachineTemplate;
 import io.clusterapi.provider.boot.BootWatch;
+import io.clusterapi.provider.lifecycle.HostRequest;
 import io.clusterapi.provider.lifecycle.InfraMachineController;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.DesiredParts;
@@ -92,8 +93,19 @@ public final class MaasMachineController
     if (context.request().controlPlane()) {
       attached(object, conditions, context);
     }
-    status.conditions =
-        conditions.reportBoot(plan.parts()).summarize(MaasConditions.OF_MACHINES).list();
+    conditions.reportBoot(plan.parts()).summarize(MaasConditions.OF_MACHINES);
+    describeOverride(object.getSpec(), context.request()).ifPresent(conditions::addNote);
+    status.conditions = conditions.list();
+  }
+
+  private static Optional<String> describeOverride(MaasMachineSpec spec, HostRequest request) {
+    String wanted = request.failureDomain();
+    return Optional.ofNullable(spec.failureDomain)
+        .filter(zone -> !zone.isEmpty() && !wanted.isEmpty() && !zone.equals(wanted))
+        .map(
+            zone ->
+                "spec.failureDomain is %s, but Machine %s names %s, which comes first. Leave the field out in a new template, or give the Machines that zone"
+                    .formatted(zone, request.machine(), wanted));
   }
 
   private static void observations(MaasMachine object, PartState host) {
