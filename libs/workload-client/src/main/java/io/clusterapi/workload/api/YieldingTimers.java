@@ -18,6 +18,9 @@ public final class YieldingTimers implements Timers {
   /** A process that was frozen for minutes must soon look at its clusters again. */
   static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
 
+  /** A timer yields for this long. A broken link must come back under lasting overload too. */
+  private static final Duration LONGEST_YIELD = Duration.ofMinutes(2);
+
   private final Timers timers;
   private final LongSupplier nanos;
   private final Runnable onPostponed;
@@ -43,6 +46,9 @@ public final class YieldingTimers implements Timers {
     private Runnable cancelCurrent = () -> {};
     private boolean cancelled;
 
+    /** Null until the timer is late for the first time. */
+    private Long yieldsSince;
+
     Timer(Runnable action) {
       this.action = action;
     }
@@ -59,9 +65,17 @@ public final class YieldingTimers implements Timers {
       cancelCurrent.run();
     }
 
+    private synchronized boolean mayYield() {
+      long now = nanos.getAsLong();
+      if (yieldsSince == null) {
+        yieldsSince = now;
+      }
+      return now - yieldsSince < LONGEST_YIELD.toNanos();
+    }
+
     private void fire(long due) {
       long lateness = nanos.getAsLong() - due;
-      if (lateness <= LATE.toNanos()) {
+      if (lateness <= LATE.toNanos() || !mayYield()) {
         action.run();
         return;
       }

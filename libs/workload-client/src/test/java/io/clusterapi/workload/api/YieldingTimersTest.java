@@ -69,6 +69,17 @@ class YieldingTimersTest {
   }
 
   @Test
+  void aTimerRunsThoughTheOverloadNeverEnds() {
+    Timers alwaysLate = (delay, action) -> loop.after(delay.plusSeconds(1), action);
+    new YieldingTimers(alwaysLate, () -> loop.now.toNanos(), () -> {})
+        .after(INTERVAL, () -> ran.add(loop.now));
+
+    loop.runUntil(Duration.ofMinutes(3));
+
+    assertThat(ran).hasSize(1);
+  }
+
+  @Test
   void aPostponedTimerCanBeCancelled() {
     Runnable cancel = timers.after(INTERVAL, () -> ran.add(loop.now));
     loop.work(INTERVAL.plusSeconds(1));
