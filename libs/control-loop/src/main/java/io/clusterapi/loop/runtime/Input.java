@@ -28,7 +28,8 @@ sealed interface Input {
   record Noticed(String key, Object observation) implements Input {}
 
   /** A try of an operation ended. */
-  record Ended(OperationState operation, List<HasMetadata> writes) implements Input {}
+  record Ended(OperationState operation, List<HasMetadata> writes, boolean expiring)
+      implements Input {}
 
   /** Another service sent a command. */
   record Commanded(

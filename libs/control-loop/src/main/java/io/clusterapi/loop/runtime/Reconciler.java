@@ -467,7 +467,7 @@ class Reconciler {
         operation.intent(),
         operation.attempt(),
         (snapshot, state, result) ->
-            queue.submit(snapshot, new Input.Ended(state, result.writes())));
+            queue.submit(snapshot, new Input.Ended(state, result.writes(), result.expiring())));
   }
 
   void stop() {

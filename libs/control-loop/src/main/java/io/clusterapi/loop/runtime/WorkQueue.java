@@ -38,7 +38,8 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 /**
  * The work queue. It has one place per cluster: all inputs of a cluster are taken together and in
  * order, and one reconciliation of a cluster runs at a time. Clusters with changes go before
- * clusters with background work, and take turns by {@link QueueOrder}.
+ * clusters with background work, and take turns by {@link QueueOrder}. Clusters with an expiring
+ * result go first of all, without the pace of a storm: the start of their operation was paced.
  */
 @ApplicationScoped
 public class WorkQueue implements Intake {
@@ -53,6 +54,7 @@ public class WorkQueue implements Intake {
   private final Limit pace;
 
   private final Map<ClusterKey, QueuedCluster> queue = new HashMap<>();
+  private final QueueOrder<QueuedCluster> expiring = new QueueOrder<>();
   private final QueueOrder<QueuedCluster> urgent = new QueueOrder<>();
   private final Deque<QueuedCluster> background = new ArrayDeque<>();
   private final UncheckedClusters unchecked = new UncheckedClusters();
@@ -67,6 +69,7 @@ public class WorkQueue implements Intake {
     final List<Input> inputs = new ArrayList<>();
     boolean queued;
     boolean queuedUrgent;
+    boolean hasExpiringResult;
     boolean active;
 
     QueuedCluster(ClusterKey key) {
@@ -218,7 +221,15 @@ public class WorkQueue implements Intake {
       queued.inputs.add(new Input.Replan());
     }
     queued.inputs.add(input);
+    queued.hasExpiringResult |= input instanceof Input.Ended ended && ended.expiring();
     queue(queued, soon);
+    promote(queued);
+  }
+
+  private void promote(QueuedCluster queued) {
+    if (queued.hasExpiringResult && urgent.remove(queued)) {
+      expiring.add(queued, seniority.rank(queued.key));
+    }
   }
 
   private void queue(QueuedCluster queued, boolean soon) {
@@ -245,7 +256,7 @@ public class WorkQueue implements Intake {
         if (!started || stopped || active >= atOnce) {
           return;
         }
-        queued = pollUrgent().orElseGet(this::pollBackground);
+        queued = expiring.poll(urgentPlaces).or(this::pollUrgent).orElseGet(this::pollBackground);
         if (queued == null) {
           return;
         }
@@ -282,6 +293,7 @@ public class WorkQueue implements Intake {
     QueuedCluster queued = queue.get(clusterKey);
     List<Input> inputs = List.copyOf(queued.inputs);
     queued.inputs.clear();
+    queued.hasExpiringResult = false;
     return inputs;
   }
 
@@ -303,6 +315,7 @@ public class WorkQueue implements Intake {
         queue.remove(queued.key);
       } else {
         queue(queued, true);
+        promote(queued);
       }
     }
     dispatch();
@@ -339,6 +352,6 @@ public class WorkQueue implements Intake {
   }
 
   private synchronized int waiting() {
-    return urgent.size() + background.size();
+    return expiring.size() + urgent.size() + background.size();
   }
 }

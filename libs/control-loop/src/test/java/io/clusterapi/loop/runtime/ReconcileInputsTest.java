@@ -165,7 +165,7 @@ class ReconcileInputsTest {
         new PlanningRound(
             new TestService(Owner.CONTROLPLANE, List.of(), List.of()), Map.of(), working),
         working,
-        List.of(new Input.Ended(operation, List.of(made))));
+        List.of(new Input.Ended(operation, List.of(made), false)));
     return working.named(Secret.class, "s").orElseThrow().getType();
   }
 

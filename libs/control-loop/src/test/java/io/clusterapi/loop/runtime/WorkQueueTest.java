@@ -11,6 +11,8 @@ import io.clusterapi.loop.persistence.Commits;
 import io.clusterapi.loop.persistence.Fence;
 import io.clusterapi.loop.persistence.ReceivedStates.ReceivedState;
 import io.clusterapi.loop.plan.ClusterKey;
+import io.clusterapi.loop.plan.OperationIntent;
+import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.loop.runtime.snapshot.ClusterState;
 import io.clusterapi.loop.runtime.snapshot.ClusterStates;
 import io.clusterapi.loop.runtime.snapshot.Seniority;
@@ -27,6 +29,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -221,12 +224,46 @@ class WorkQueueTest {
   }
 
   @Test
+  void anExpiringResultPassesTheStormOfItsNamespace() {
+    WorkQueue wide = startStormBesideANeighbour(new Storms(() -> 0, (delay, task) -> {}));
+    ClusterKey sick = new ClusterKey("storm", "c499");
+    reconciler.keys.clear();
+
+    wide.submit(sick, result(false));
+    assertThat(reconciler.keys).isEmpty();
+    wide.submit(sick, result(true));
+    assertThat(reconciler.keys).containsExactly(sick);
+
+    wide.submit(sick, result(true));
+    reconciler.end();
+    assertThat(reconciler.keys).as("a result that came during a turn").containsExactly(sick, sick);
+
+    wide.submit(sick, result(false));
+    reconciler.end();
+    assertThat(reconciler.keys).as("other work is paced again").hasSize(2);
+  }
+
+  @Test
   void aHandoverDoesNotWaitForThePausesOfAStorm() {
     WorkQueue wide = startStormBesideANeighbour(new Storms(() -> 0, (delay, task) -> {}));
 
     assertThat(wide.reload(wide.busy())).isNotDone();
 
     assertThat(reconciler.keys).hasSize(28);
+  }
+
+  private static Input result(boolean expiring) {
+    OperationIntent intent = new OperationIntent("id", "u", "inspect", "token", "{}");
+    return new Input.Ended(
+        new OperationState(
+            intent,
+            OperationState.Phase.SUCCEEDED,
+            1,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of("{}")),
+        List.of(),
+        expiring);
   }
 
   private WorkQueue startStormBesideANeighbour(Storms storms) {

@@ -154,6 +154,7 @@ final class FakeOperations {
         cluster.members.stream().filter(member -> !cluster.dead.contains(member)).count()
             >= EtcdQuorum.votes(cluster.members.size()));
     result.put("leader", cluster.leader);
+    result.put("at", cluster.table.now.toEpochMilli());
     if (request.has("unusedPercent")) {
       cluster.fragmented.forEach(result.putArray("fragmented")::add);
     }

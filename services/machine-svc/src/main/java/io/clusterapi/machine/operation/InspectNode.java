@@ -34,7 +34,7 @@ class InspectNode implements OperationHandler {
         attempt,
         (connection, request) -> {
           Instant now = Instant.now();
-          return OperationResult.of(
+          return OperationResult.ofExpiring(
               Mapper.json()
                   .createObjectNode()
                   .put("sick", isUnhealthy(request, findNode(request, connection.nodes()), now))

@@ -15,6 +15,7 @@ import io.clusterapi.workload.etcd.EtcdMember;
 import io.clusterapi.workload.etcd.EtcdView;
 import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +40,9 @@ class ObserveEtcd implements OperationHandler {
 
   @Override
   public Uni<OperationResult> run(OperationTry attempt) {
-    return ask(attempt.intent().request()).map(OperationResult::of);
+    String request = attempt.intent().request();
+    boolean expiring = Request.of(request).json().path("expiring").asBoolean();
+    return ask(request).map(expiring ? OperationResult::ofExpiring : OperationResult::of);
   }
 
   Uni<String> ask(String request) {
@@ -64,6 +67,8 @@ class ObserveEtcd implements OperationHandler {
     } else if (each) {
       answering = answering(etcd, view, nodes);
     }
+    // Stamped after the calls: the wait for a dead member must not use up the result's lifetime.
+    result.put("at", Instant.now().toEpochMilli());
     result.put("quorate", view.quorate());
     result.put("leader", view.leader().map(EtcdMember::name).orElse(""));
     ArrayNode members = result.putArray("members");

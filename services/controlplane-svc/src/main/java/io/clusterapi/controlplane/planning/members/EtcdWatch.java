@@ -157,6 +157,9 @@ public final class EtcdWatch {
     // Asking each member costs a connection to each, so it is done only when the answers matter.
     request.put(
         "each", !purpose.isEmpty() || hasDoubtfulMember(scope.machines(), scope.memory().etcd()));
+    if (Remediation.purpose(scope).isPresent()) {
+      request.put("expiring", true);
+    }
     Defragmentation.unusedPercent(scope)
         .ifPresent(percent -> request.put("unusedPercent", percent));
     return request.toString();
@@ -221,8 +224,9 @@ public final class EtcdWatch {
   private static EtcdObservation parseObservation(
       OperationState operation, EtcdObservation before, Instant now) {
     String key = operation.intent().token();
-    long at = now.toEpochMilli();
+    String answer = operation.result().orElse("{}");
+    long at = Math.min(EtcdObservation.readTime(answer).orElse(Long.MAX_VALUE), now.toEpochMilli());
     long since = before != null && before.key().equals(key) ? Math.min(before.since(), at) : at;
-    return EtcdObservation.parse(operation.result().orElse("{}"), key, since, at);
+    return EtcdObservation.parse(answer, key, since, at);
   }
 }

@@ -67,12 +67,7 @@ public record EtcdObservation(
 
   /** Reads the result of {@code EtcdMembers.OBSERVE}. */
   public static EtcdObservation parse(String answer, String key, long since, long observedAt) {
-    JsonNode result;
-    try {
-      result = Mapper.json().readTree(answer);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the observation of etcd is no JSON", e);
-    }
+    JsonNode result = readJson(answer);
     List<Member> members = new ArrayList<>();
     for (JsonNode member : result.path("members")) {
       List<String> alarms = new ArrayList<>();
@@ -96,6 +91,19 @@ public record EtcdObservation(
         result.path("leader").asText(),
         List.copyOf(members),
         fragmented);
+  }
+
+  /** When etcd gave this answer, in epoch milliseconds. Its planner may get it much later. */
+  public static Optional<Long> readTime(String answer) {
+    return Optional.ofNullable(readJson(answer).get("at")).map(JsonNode::asLong);
+  }
+
+  private static JsonNode readJson(String answer) {
+    try {
+      return Mapper.json().readTree(answer);
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("the observation of etcd is no JSON", e);
+    }
   }
 
   /** A copy that serves no purpose, so that etcd is observed again. */

@@ -52,6 +52,27 @@ class RemediationTest {
     assertThat(last.time).isEqualTo(data.time().toString());
   }
 
+  @Test
+  void anObservationThatWaitedForItsPlannerJustifiesNoDeletion() {
+    FakeCluster cluster = grown(3);
+    String victim = mark(cluster, 1);
+    cluster.table.settle();
+
+    for (int turn = 0; turn < 5; turn++) {
+      List.copyOf(cluster.table.operations().values()).stream()
+          .filter(OperationState::inFlight)
+          .forEach(operation -> cluster.run(operation.intent()));
+      cluster.table.now = cluster.table.now.plusSeconds(16);
+      cluster.table.settle();
+    }
+
+    assertThat(deleted(cluster)).isEmpty();
+    assertThat(cluster.table.operations().values())
+        .anyMatch(operation -> operation.intent().request().contains("\"expiring\":true"));
+    deleteNext(cluster);
+    assertThat(deleted(cluster)).containsExactly(victim);
+  }
+
   /** Users and their tools read the progress there, as with upstream. */
   @Test
   void theControlPlaneSaysThatAReplacementIsUnderWay() {
