@@ -77,7 +77,8 @@ public final class ApiFailure extends Failure {
               : "Someone else changed it at the same time: run the command again.";
       case 413 -> "Split the manifest and send the parts one after the other.";
       case 400, 415, 422 -> "Correct the manifest and run the command again.";
-      case 429, 502, 503, 504 ->
+      case 504 -> "A change may have been made: check the object before you repeat the command.";
+      case 429, 502, 503 ->
           "The management API is busy or still starting: try again in a few seconds.";
       default -> code >= 500 ? "Look into the log of the service that owns the kind." : "";
     };

@@ -30,6 +30,7 @@ public final class ConfigMapWriters implements AutoCloseable {
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
+  private final Set<String> unavailable = ConcurrentHashMap.newKeySet();
   private final Map<Integer, Integer> refusals = new ConcurrentHashMap<>();
   private final ScheduledExecutorService threads;
   private final List<Integer> ports;
@@ -68,6 +69,9 @@ public final class ConfigMapWriters implements AutoCloseable {
         lastSent = sent;
       } else {
         refusals.merge(code, 1, Integer::sum);
+        if (code == 503) {
+          unavailable.add(name);
+        }
       }
     } catch (IOException noAnswer) {
       // The write may be stored or not, and both are right.
@@ -102,14 +106,15 @@ public final class ConfigMapWriters implements AutoCloseable {
     return Map.copyOf(refusals);
   }
 
-  /** Checks that every acknowledged write is stored, and that every refusal was a 503. */
+  /** Checks that every acknowledged write is stored, and no write that got 503. */
   public void assertNothingIsLost() throws IOException, InterruptedException {
     Set<String> expected = acknowledged();
     String list =
         http.send(request(ports.get(0)).build(), HttpResponse.BodyHandlers.ofString()).body();
     assertThat(Set.copyOf(Mapper.json().readTree(list).path("items").findValuesAsText("name")))
-        .containsAll(expected);
-    assertThat(refusals.keySet()).isSubsetOf(503);
+        .containsAll(expected)
+        .noneMatch(unavailable::contains);
+    assertThat(refusals.keySet()).isSubsetOf(503, 504);
   }
 
   private HttpRequest.Builder request(int port) {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Row F4: PostgreSQL is stopped, and then killed under eight writers. What was answered is there,
- * what was refused is not, and nobody is told anything but to try again.
+ * what was refused is not, and only a write that was not stored is told to try again.
  */
 @Tag("ci")
 @OnTheStack
@@ -173,7 +173,7 @@ class DatabaseKillTest {
       int code = send("PUT", "counter", map("counter", next, revision)).code();
       if (code == 200) {
         counted.incrementAndGet();
-      } else if (code != 409) {
+      } else if (code != 409 && code != 503) {
         countedMaybe.incrementAndGet();
       }
     }
@@ -188,8 +188,8 @@ class DatabaseKillTest {
         Answer answer = stack.http().send(method, path, "application/json", body);
         boolean ok = answer.code() < 300;
         long revision = ok ? answer.json().at("/metadata/resourceVersion").asLong() : 0;
-        // Whoever is told 503 cannot know whether the commit had gone through before.
-        Outcome outcome = ok ? Outcome.OK : answer.code() == 503 ? Outcome.UNKNOWN : Outcome.FAIL;
+        boolean unsure = answer.code() == 504 && answer.retryAfter().isEmpty();
+        Outcome outcome = ok ? Outcome.OK : unsure ? Outcome.UNKNOWN : Outcome.FAIL;
         if (!method.equals("GET")) {
           run.history()
               .add("writer", call, object, start, outcome, revision, "HTTP " + answer.code());
@@ -199,7 +199,7 @@ class DatabaseKillTest {
         }
         // After 10 s of an outage, an answer names no time.
         boolean told = answer.retryAfter().isPresent() || answer.text().contains("when it is back");
-        boolean explained = ok || answer.code() == 409 || (answer.code() == 503 && told);
+        boolean explained = ok || unsure || answer.code() == 409 || (answer.code() == 503 && told);
         if (!explained) {
           run.history().violated("I1", object, method + " was answered " + answer.code());
         }
@@ -245,6 +245,7 @@ class DatabaseKillTest {
           .as("increments acknowledged, and at most those nobody knows of")
           .isBetween(counted.get(), counted.get() + countedMaybe.get());
       assertThat(made).isNotEmpty();
+      assertThat(awaitAnswer(maps).json().findValuesAsText("name")).noneMatch(refused::contains);
     }
   }
 }

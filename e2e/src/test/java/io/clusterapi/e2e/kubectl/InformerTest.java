@@ -144,7 +144,7 @@ class InformerTest {
 
   private boolean written(String method, String path, String manifest) throws Exception {
     Answer answer = stack.http().send(method, path, "application/json", manifest);
-    if (answer.code() == 503) {
+    if (answer.code() == 503 || answer.code() == 504) {
       return false;
     }
     assertThat(answer.code()).as(answer.text()).isIn(200, 201);

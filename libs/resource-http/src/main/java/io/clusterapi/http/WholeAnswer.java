@@ -3,6 +3,7 @@ package io.clusterapi.http;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.RequestOptions;
 
@@ -25,13 +26,13 @@ public record WholeAnswer(HttpClientResponse response, Buffer body) {
    * @return fails when no whole answer arrives within the options' timeout
    */
   public static Future<WholeAnswer> of(HttpClient client, RequestOptions options, Buffer body) {
-    return client
-        .request(options)
-        .compose(
-            request ->
-                (body == null ? request.send() : request.send(body))
-                    .compose(
-                        response -> response.body().map(read -> new WholeAnswer(response, read))));
+    return client.request(options).compose(request -> of(request, body));
+  }
+
+  /** Sends a request that has its connection. Call it on the event loop of that connection. */
+  public static Future<WholeAnswer> of(HttpClientRequest request, Buffer body) {
+    return (body == null ? request.send() : request.send(body))
+        .compose(response -> response.body().map(read -> new WholeAnswer(response, read)));
   }
 
   public int code() {

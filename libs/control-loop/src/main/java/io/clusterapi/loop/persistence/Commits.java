@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jboss.logging.Logger;
 
 /**
@@ -294,8 +295,11 @@ public class Commits {
         conditions.addMove(leadership.term());
       }
     }
+    AtomicBoolean mayBeStored = new AtomicBoolean(true);
     replica
         .write(json, conditions)
+        .onFailure(Refusals::storedNothing)
+        .invoke(() -> mayBeStored.set(false))
         .chain(
             written ->
                 readOthers(written.base())
@@ -304,7 +308,25 @@ public class Commits {
         .subscribe()
         .with(
             entries -> answer(batch, entries),
-            failure -> failed(batch, failure, Refusals.isRefused(failure)));
+            failure -> {
+              if (mayBeStored.get()) {
+                lost(batch, failure);
+              } else {
+                failed(batch, failure, Refusals.isRefused(failure));
+              }
+            });
+  }
+
+  /** Planners and moves read again before they repeat a commit. A client must be told to do so. */
+  private void lost(List<Waiting> batch, Throwable failure) {
+    unsure = true;
+    LOG.warnf(
+        "the database did not confirm %d transitions: %s", batch.size(), failure.getMessage());
+    for (Waiting waiting : batch) {
+      boolean ofClient = waiting.request() && !waiting.transition().isEmpty();
+      waiting.answer().fail(ofClient ? new ResourceStore.OutcomeUnknown(failure) : failure);
+    }
+    next();
   }
 
   /** Tells the listeners, and answers the entries of each transition. */

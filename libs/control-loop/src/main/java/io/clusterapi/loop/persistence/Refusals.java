@@ -1,6 +1,9 @@
 package io.clusterapi.loop.persistence;
 
+import io.clusterapi.loop.leadership.Leadership;
 import io.vertx.pgclient.PgException;
+import java.net.ConnectException;
+import java.net.UnknownHostException;
 import java.util.Arrays;
 import java.util.Set;
 
@@ -19,6 +22,9 @@ public final class Refusals {
   static final String MOVING = "CA423";
 
   private static final String UNIQUE_VIOLATION = "23505";
+
+  /** The server starts or stops, has too many sessions, or refuses the login. */
+  private static final Set<String> NO_SESSION = Set.of("57P03", "53300", "28000", "28P01");
 
   private Refusals() {}
 
@@ -47,6 +53,20 @@ public final class Refusals {
       }
     }
     return failure;
+  }
+
+  /** Whether a failed statement certainly had no effect: it never left, or the server undid it. */
+  static boolean storedNothing(Throwable failure) {
+    if (failure instanceof PgException pg) {
+      String state = String.valueOf(pg.getSqlState());
+      // A session may end after its commit. A pooler reports a lost server with class 08.
+      return isRefused(pg)
+          || NO_SESSION.contains(state)
+          || ("ERROR".equals(pg.getSeverity()) && !state.startsWith("08"));
+    }
+    return failure instanceof ConnectException
+        || failure instanceof UnknownHostException
+        || failure instanceof Leadership.Superseded;
   }
 
   /** UIDs of the objects that had changed, for a conflict; empty for other failures. */

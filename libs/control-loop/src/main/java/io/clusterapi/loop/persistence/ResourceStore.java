@@ -106,4 +106,13 @@ public interface ResourceStore {
       super("resource version " + revision + " is too old, the oldest kept is " + oldest);
     }
   }
+
+  /** A write has left for the database, and may be stored. */
+  final class OutcomeUnknown extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    public OutcomeUnknown(Throwable cause) {
+      super(cause.getMessage(), cause);
+    }
+  }
 }

@@ -233,6 +233,15 @@ public final class ApiFailure extends RuntimeException {
         refused.reason().code(), refused.reason().text(), refused.answer(), details);
   }
 
+  /** A write has left, and its answer is lost. With Retry-After, client-go would send it again. */
+  public static ApiFailure outcomeUnknown(String silentParty) {
+    return of(
+        504,
+        "Timeout",
+        silentParty
+            + " did not confirm the write, but it may be stored; read the object before you repeat the write");
+  }
+
   /** Something needed is away; the same request may succeed after the given time. */
   public static ApiFailure unavailable(int retryAfterSeconds, String message) {
     return of(503, "ServiceUnavailable", message).retryAfter(retryAfterSeconds);

@@ -95,6 +95,9 @@ final class Failures {
     if (cause instanceof SecretSeal.SecretKeyMissing) {
       return ApiFailure.of(500, "InternalError", cause.getMessage());
     }
+    if (cause instanceof ResourceStore.OutcomeUnknown) {
+      return ApiFailure.outcomeUnknown("the database of this service");
+    }
     if (cause instanceof Leadership.Superseded) {
       return ApiFailure.unavailable(
           RETRY_AFTER_SECONDS, "another process of this service took over; try again");

@@ -3,6 +3,7 @@ package io.clusterapi.http.serving;
 import io.clusterapi.http.OpenWatches;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.Representation;
+import io.clusterapi.http.protocol.Requests;
 import io.clusterapi.http.protocol.ResponseWriter;
 import io.clusterapi.loop.leadership.Leadership;
 import io.smallrye.mutiny.Uni;
@@ -122,7 +123,7 @@ final class LeaderForwarding {
               if (System.nanoTime() - deadline < 0) {
                 vertx.setTimer(LOOK_AGAIN_MILLIS, timer -> attempt(request, context, deadline));
               } else {
-                fail(request, nobody instanceof ConnectException ? SILENT : NOBODY);
+                fail(request, unavailable(nobody instanceof ConnectException ? SILENT : NOBODY));
               }
             });
   }
@@ -153,7 +154,13 @@ final class LeaderForwarding {
     }
     (withBody ? upstream.send(request) : upstream.send())
         .onSuccess(answer -> stream(answer, response, watch))
-        .onFailure(failure -> fail(request, SILENT));
+        .onFailure(
+            failure ->
+                fail(
+                    request,
+                    Requests.mayStore(request)
+                        ? ApiFailure.outcomeUnknown("the leader of this service")
+                        : unavailable(SILENT)));
   }
 
   private void stream(HttpClientResponse answer, HttpServerResponse response, boolean watch) {
@@ -200,11 +207,12 @@ final class LeaderForwarding {
         });
   }
 
-  private static void fail(HttpServerRequest request, String message) {
+  private static ApiFailure unavailable(String message) {
+    return ApiFailure.unavailable(RETRY_AFTER_SECONDS, message);
+  }
+
+  private static void fail(HttpServerRequest request, ApiFailure failure) {
     request.resume();
-    ResponseWriter.failure(
-        request.response(),
-        Representation.JSON,
-        ApiFailure.unavailable(RETRY_AFTER_SECONDS, message));
+    ResponseWriter.failure(request.response(), Representation.JSON, failure);
   }
 }

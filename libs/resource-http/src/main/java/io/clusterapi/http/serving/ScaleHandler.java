@@ -84,7 +84,8 @@ final class ScaleHandler {
             },
             WriteHandler.note(ApiReason.Scaled, call),
             attempts)
-        .chain(answer -> call.dryRun() ? Uni.createFrom().item(dry(kind, answer)) : get(call));
+        // No read follows the write: its failure would tell the client that nothing was stored.
+        .map(answer -> call.dryRun() ? dry(kind, answer) : Answer.ok(scale(kind, answer.body())));
   }
 
   private static Answer dry(Kind kind, Answer answer) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import com.fasterxml.jackson.core.JsonParseException;
 import io.clusterapi.failure.ProductFault;
 import io.clusterapi.http.protocol.ApiFailure;
+import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.loop.persistence.seal.SecretSeal;
 import io.clusterapi.model.Mapper;
 import io.vertx.core.VertxException;
@@ -55,6 +56,16 @@ class FailuresTest {
 
     assertThat(told.code()).isEqualTo(503);
     assertThat(told.retryAfter()).isZero();
+  }
+
+  @Test
+  void aClientIsNotToldToRepeatAWriteThatMayBeStored() {
+    ApiFailure told =
+        Failures.of(new ResourceStore.OutcomeUnknown(ClosedConnectionException.INSTANCE));
+
+    assertThat(told.code()).isEqualTo(504);
+    assertThat(told.retryAfter()).isZero();
+    assertThat(told.getMessage()).contains("may be stored").doesNotContain("try again");
   }
 
   static Stream<Throwable> theWaysAStatementIsWrong() {

@@ -166,6 +166,16 @@ class LeaderForwardingTest {
   }
 
   @Test
+  void nobodyIsToldToRepeatAWriteThatReachedTheLeader() throws Exception {
+    process.leader = serve(request -> request.connection().close());
+
+    WholeAnswer answer = ask(HttpMethod.POST, "/apis/x", Buffer.buffer("{}"));
+
+    assertThat(answer.code()).isEqualTo(504);
+    assertThat(answer.response().getHeader("Retry-After")).isNull();
+  }
+
+  @Test
   void aQuietWatchOutlastsTheLimitForAnAnswer() throws Exception {
     answerWithin = Duration.ofSeconds(2);
     process.leader =

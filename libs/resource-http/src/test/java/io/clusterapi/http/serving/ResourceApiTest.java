@@ -346,6 +346,19 @@ class ResourceApiTest extends OnApiServer {
   }
 
   @Test
+  void aStoredScaleIsConfirmedThoughTheDatabaseIsGoneAfterIt() {
+    send("POST", DEPLOYMENTS, DEPLOYMENT);
+    RuntimeException gone = new java.io.UncheckedIOException(new ConnectException("refused"));
+    Runnable stopListening = server.store().onNewEvents(() -> server.store().goAway(gone));
+    try {
+      assertThat(merge(DEPLOYMENTS + "/md/scale", "{\"spec\":{\"replicas\":5}}").code())
+          .isEqualTo(200);
+    } finally {
+      stopListening.run();
+    }
+  }
+
+  @Test
   void appliesCreateThenConflictWithTheOtherManagersName() {
     String apply =
         "{\"apiVersion\":\"v1\",\"kind\":\"ConfigMap\",\"metadata\":{\"name\":\"ssa\"},\"data\":{\"k\":\"%s\"}}";

@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -44,6 +45,7 @@ final class ManifestApplier {
   /** The user of all submissions, since a record does not name its author. */
   private static final User USER = new User("system:capi:manifests", "", List.of());
 
+  private static final Set<Integer> TRANSIENT = Set.of(429, 503, 504);
   private static final long FIRST_PAUSE_MILLIS = 250;
   private static final long LONGEST_PAUSE_MILLIS = 5_000;
 
@@ -305,13 +307,16 @@ final class ManifestApplier {
                     : writes.send(call));
   }
 
-  /** Repeats a request with growing pauses while a server is down or overloaded. */
+  /**
+   * Repeats a request with growing pauses while a server is down or overloaded. A submission may
+   * arrive twice, so its writes are safe to repeat after an unknown outcome.
+   */
   private Future<Answer> retry(Supplier<Future<Answer>> request, long deadline, long pause) {
     return request
         .get()
         .compose(
             reply -> {
-              boolean transientFailure = reply.code() == 503 || reply.code() == 429;
+              boolean transientFailure = TRANSIENT.contains(reply.code());
               if (!transientFailure
                   || System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(pause) - deadline > 0) {
                 return Future.succeededFuture(reply);
@@ -319,7 +324,11 @@ final class ManifestApplier {
               return vertx
                   .timer(pause)
                   .compose(
-                      later -> retry(request, deadline, Math.min(pause * 2, LONGEST_PAUSE_MILLIS)));
+                      later -> retry(request, deadline, Math.min(pause * 2, LONGEST_PAUSE_MILLIS)))
+                  // A later 503 would say that nothing was stored.
+                  .map(
+                      last ->
+                          reply.code() == 504 && TRANSIENT.contains(last.code()) ? reply : last);
             });
   }
 

@@ -11,6 +11,7 @@ import io.clusterapi.http.OpenWatches;
 import io.clusterapi.http.WholeAnswer;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.Representation;
+import io.clusterapi.http.protocol.Requests;
 import io.clusterapi.http.protocol.ResponseWriter;
 import io.clusterapi.http.protocol.WatchConnection;
 import io.clusterapi.http.tls.InternalTls;
@@ -23,12 +24,14 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
+import io.vertx.core.net.SocketAddress;
 import io.vertx.httpproxy.Body;
 import io.vertx.httpproxy.HttpProxy;
 import io.vertx.httpproxy.ProxyContext;
@@ -180,6 +183,12 @@ public final class Forwarding {
     return outages.recordUnreachable(owner, user);
   }
 
+  /** Records a request without an answer. Only a write that has left gets 504. */
+  private ApiFailure recordUnanswered(Owner owner, URI url, User user, boolean writeHasLeft) {
+    ApiFailure unreachable = recordUnreachable(owner, url, user);
+    return writeHasLeft ? Outages.unconfirmed(owner) : unreachable;
+  }
+
   public WatcherPace newPace(HttpServerRequest request) {
     return new WatcherPace(vertx, request, watcherTimeout);
   }
@@ -188,9 +197,10 @@ public final class Forwarding {
   public void forward(HttpServerRequest request, Kind kind, User user) {
     URI url = owners.of(kind);
     identify(request.headers(), user);
+    OutageReporting reporting = new OutageReporting(kind.owner(), url, user);
     HttpProxy.reverseProxy(requests)
-        .origin(url.getPort(), url.getHost())
-        .addInterceptor(new OutageReporting(kind.owner(), url, user))
+        .origin(reporting::connect)
+        .addInterceptor(reporting)
         .addInterceptor(new Compression(request, kind))
         .handle(request);
   }
@@ -198,7 +208,8 @@ public final class Forwarding {
   /**
    * Sends a request and reads the whole answer.
    *
-   * @return never fails: an owner that cannot be reached gives an answer with 503
+   * @return never fails: an owner that cannot be reached gives an answer with 503, and a write that
+   *     may be stored gives 504
    */
   public Future<Answer> send(ApiCall call) {
     Owner owner = call.kind().owner();
@@ -219,8 +230,11 @@ public final class Forwarding {
       options.putHeader("Content-Type", call.contentType());
     }
     identify(options.getHeaders(), call.user());
-    return WholeAnswer.of(
-            requests, options, call.body().length == 0 ? null : Buffer.buffer(call.body()))
+    Buffer body = call.body().length == 0 ? null : Buffer.buffer(call.body());
+    boolean write = Requests.mayStore(call.method(), call.isDryRun());
+    Future<HttpClientRequest> connected = requests.request(options);
+    return connected
+        .compose(request -> WholeAnswer.of(request, body))
         .map(
             whole -> {
               Answer answer =
@@ -232,7 +246,10 @@ public final class Forwarding {
               }
               return answer;
             })
-        .otherwise(unreachable -> Answer.of(recordUnreachable(owner, url, call.user())));
+        .otherwise(
+            failure ->
+                Answer.of(
+                    recordUnanswered(owner, url, call.user(), write && connected.succeeded())));
   }
 
   /**
@@ -243,7 +260,9 @@ public final class Forwarding {
     if (code == 503) {
       return outages.recordFailure(owner).compareTo(Outages.BRIEF_FOR_HOST) < 0 || !user.ofHost();
     }
-    outages.recordAnswer(owner);
+    if (code != 504) {
+      outages.recordAnswer(owner);
+    }
     return true;
   }
 
@@ -371,16 +390,25 @@ public final class Forwarding {
     headers.set("X-Remote-User", user.name());
   }
 
-  /** Answers for an owner that cannot be reached with a 503 that names it, not with a bare 502. */
+  /** Answers for an owner that is silent with a Status that names it, not with a bare 502. */
   private final class OutageReporting implements ProxyInterceptor {
     private final Owner owner;
     private final URI url;
     private final User user;
+    private volatile boolean writeHasLeft;
 
     OutageReporting(Owner owner, URI url, User user) {
       this.url = url;
       this.owner = owner;
       this.user = user;
+    }
+
+    Future<HttpClientRequest> connect(ProxyContext context) {
+      boolean write = Requests.mayStore(context.request().proxiedRequest());
+      SocketAddress server = SocketAddress.inetSocketAddress(url.getPort(), url.getHost());
+      return requests
+          .request(new RequestOptions().setServer(server))
+          .andThen(connected -> writeHasLeft = write && connected.succeeded());
     }
 
     @Override
@@ -397,7 +425,7 @@ public final class Forwarding {
           .otherwise(
               failure -> {
                 LOG.debugf("%s does not answer: %s", owner, failure.getMessage());
-                ApiFailure status = recordUnreachable(owner, url, user);
+                ApiFailure status = recordUnanswered(owner, url, user, writeHasLeft);
                 ProxyResponse response = context.request().response();
                 response.setStatusCode(status.code());
                 response.putHeader("Content-Type", ApiCall.JSON);

@@ -97,6 +97,11 @@ public final class Outages {
         .about(SERVICES, name(owner));
   }
 
+  static ApiFailure unconfirmed(Owner owner) {
+    return ApiFailure.outcomeUnknown("the service that owns this kind (%s)".formatted(name(owner)))
+        .about(SERVICES, name(owner));
+  }
+
   private static String name(Owner owner) {
     return owner.name().toLowerCase(Locale.ROOT);
   }

@@ -2,6 +2,7 @@ package io.clusterapi.gateway.intake;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.embedded.test.Patience;
 import io.clusterapi.events.FieldProblem;
 import io.clusterapi.events.ManifestAction;
 import io.clusterapi.events.ManifestResult;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -48,45 +50,48 @@ class ManifestApplierTest {
   private final List<String> audited = new CopyOnWriteArrayList<>();
   private final List<String> used = new CopyOnWriteArrayList<>();
   private final ApiServer server = new ApiServer(Kinds.ownedBy(Owner.CONTROLPLANE));
-  private final Forwarding forwarding =
-      new Forwarding(
-          vertx,
-          new InternalTls(key -> Optional.empty()),
-          new Owners(Map.of(Owner.CONTROLPLANE, server.url())),
-          InternalToken.of(ApiServer.TOKEN));
-  private final ManifestApplier applier =
-      new ManifestApplier(
-          vertx,
-          forwarding,
-          new Writes(forwarding, Host.NONE),
-          new Namespaces() {
-            @Override
-            public boolean isTerminating(String namespace) {
-              return namespace.equals("leaving");
-            }
+  private ManifestApplier applier = newApplier(server.url(), Duration.ofMillis(600));
 
-            @Override
-            public void recordUse(String namespace, Owner owner) {
-              used.add(namespace);
-            }
+  private ManifestApplier newApplier(String owner, Duration patience) {
+    Forwarding forwarding =
+        new Forwarding(
+            vertx,
+            new InternalTls(key -> Optional.empty()),
+            new Owners(Map.of(Owner.CONTROLPLANE, owner)),
+            InternalToken.of(ApiServer.TOKEN));
+    return new ManifestApplier(
+        vertx,
+        forwarding,
+        new Writes(forwarding, Host.NONE),
+        new Namespaces() {
+          @Override
+          public boolean isTerminating(String namespace) {
+            return namespace.equals("leaving");
+          }
 
-            @Override
-            public Future<Void> awaitCreations() {
-              return Future.succeededFuture();
-            }
-          },
-          (user, right, code) ->
-              audited.add(
-                  "%s %s %s %s/%s %d"
-                      .formatted(
-                          user.name(),
-                          right.verb(),
-                          right.resource(),
-                          right.namespace(),
-                          right.name(),
-                          code)),
-          2 * 1024 * 1024,
-          Duration.ofMillis(600));
+          @Override
+          public void recordUse(String namespace, Owner owner) {
+            used.add(namespace);
+          }
+
+          @Override
+          public Future<Void> awaitCreations() {
+            return Future.succeededFuture();
+          }
+        },
+        (user, right, code) ->
+            audited.add(
+                "%s %s %s %s/%s %d"
+                    .formatted(
+                        user.name(),
+                        right.verb(),
+                        right.resource(),
+                        right.namespace(),
+                        right.name(),
+                        code)),
+        2 * 1024 * 1024,
+        patience);
+  }
 
   @AfterEach
   void stop() {
@@ -217,12 +222,40 @@ class ManifestApplierTest {
   }
 
   @Test
+  void aWriteWithAnUnknownOutcomeIsRepeated() {
+    applier = newApplier(serveWrites(504, 200), Patience.PATIENCE);
+
+    assertThat(run(ManifestAction.DELETE, MANIFEST).get(0).getCode()).isEqualTo(200);
+  }
+
+  @Test
+  void anOutageDoesNotHideThatAnEarlierTryMayBeStored() {
+    applier = newApplier(serveWrites(504, 503), Duration.ofMillis(600));
+
+    assertThat(run(ManifestAction.DELETE, MANIFEST).get(0).getCode()).isEqualTo(504);
+  }
+
+  @Test
   void aKindNobodyServesIsRefusedWithItsName() {
     ManifestResult result =
         run(ManifestAction.APPLY, "apiVersion: v9/x\nkind: Teapot\nmetadata: {name: t}\n").get(0);
 
     assertThat(result.getCode()).isEqualTo(404);
     assertThat(result.getMessage()).contains("Teapot");
+  }
+
+  private String serveWrites(int firstCode, int laterCode) {
+    AtomicInteger code = new AtomicInteger(firstCode);
+    return "http://127.0.0.1:"
+        + vertx
+            .createHttpServer()
+            .requestHandler(
+                request -> request.response().setStatusCode(code.getAndSet(laterCode)).end("{}"))
+            .listen(0, "127.0.0.1")
+            .toCompletionStage()
+            .toCompletableFuture()
+            .join()
+            .actualPort();
   }
 
   private ManifestResult dryRun(String manifest) {
