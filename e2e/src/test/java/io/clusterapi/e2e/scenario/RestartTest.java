@@ -11,15 +11,24 @@ import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.StoredRows;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.local.Component;
+import io.clusterapi.schemas.CloudEvents;
+import io.clusterapi.schemas.Topic;
+import io.clusterapi.schemas.Topics;
+import io.clusterapi.simulation.kafka.Log;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -65,8 +74,10 @@ class RestartTest {
 
     // The renewal of its kubeconfig is months away.
     await().atMost(Settings.patience()).until(() -> findHints().contains("shop"));
+    assertLateRecordsChangeNothing();
     cluster.delete();
     cluster.awaitGone();
+    assertLateRecordsChangeNothing();
     await().atMost(Settings.patience()).until(() -> !findHints().contains("shop"));
   }
 
@@ -98,6 +109,74 @@ class RestartTest {
       assertThat(before).as("reconciliations until the change is served").isLessThan(FLEET / 4);
       assertThat(all).as("each cluster is checked once").isBetween(FLEET + 0L, FLEET + 15L);
     }
+  }
+
+  /** Former leaders deliver the first record of each of the cluster's keys again. */
+  private void assertLateRecordsChangeNothing() throws SQLException {
+    Log log = stack.plane().log();
+    awaitConsumers();
+    Set<String> views = findViews();
+    Map<String, ConsumerRecord<String, byte[]>> newest = findRecords((first, last) -> last);
+
+    findRecords((first, last) -> first)
+        .values()
+        .forEach(late -> log.append(late.topic(), late.key(), late.value(), late.headers()));
+
+    awaitConsumers();
+    assertThat(findViews()).isEqualTo(views);
+    await()
+        .atMost(Settings.patience())
+        .pollInterval(Duration.ofSeconds(10))
+        .untilAsserted(
+            () ->
+                findRecords((first, last) -> last)
+                    .forEach(
+                        (key, last) -> {
+                          assertThat(last.value() == null)
+                              .as("%s is deleted", key)
+                              .isEqualTo(newest.get(key).value() == null);
+                          assertThat(revision(last))
+                              .as(key)
+                              .isGreaterThanOrEqualTo(revision(newest.get(key)));
+                          if (revision(last) == revision(newest.get(key))) {
+                            assertThat(last.value()).as(key).isEqualTo(newest.get(key).value());
+                          }
+                        }));
+    awaitConsumers();
+    assertThat(findViews()).isEqualTo(views);
+  }
+
+  private void awaitConsumers() {
+    List<String> groups = List.of("cluster-svc", "machine-svc", "controlplane-svc", "provider-aws");
+    await()
+        .atMost(Settings.patience())
+        .during(Duration.ofSeconds(2))
+        .until(
+            () ->
+                stack.plane().log().lag(groups).values().stream()
+                    .flatMap(topics -> topics.values().stream())
+                    .allMatch(lag -> lag == 0));
+  }
+
+  private Map<String, ConsumerRecord<String, byte[]>> findRecords(
+      BinaryOperator<ConsumerRecord<String, byte[]>> choice) {
+    return stack.plane().log().records().stream()
+        .filter(record -> Topics.named(record.topic()).kind() == Topic.Kind.STATE)
+        .filter(record -> record.key().startsWith("default/shop/"))
+        .collect(
+            Collectors.toMap(
+                record -> record.topic() + " " + record.key(), record -> record, choice));
+  }
+
+  private static long revision(ConsumerRecord<String, byte[]> record) {
+    return Long.parseLong(CloudEvents.text(record.headers(), "capi-revision"));
+  }
+
+  private Set<String> findViews() throws SQLException {
+    return Set.copyOf(
+        StoredRows.inEachSchema(
+            stack.local(),
+            "select concat_ws(' ', '%1$s', topic, kind, name) from %1$s.view where cluster = 'shop'"));
   }
 
   private void assertServedAfterRestart(Component service, Callable<Answer> request)

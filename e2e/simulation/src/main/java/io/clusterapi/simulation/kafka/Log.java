@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.Headers;
@@ -85,6 +86,23 @@ public final class Log {
       found.addAll(records.subList(fromStart ? 0 : committed(group, key), records.size()));
     }
     return found;
+  }
+
+  /** Reads from these offsets while the reader wants more, and answers the next offsets. */
+  public Map<TopicPartition, Long> read(
+      Collection<String> topics,
+      Map<TopicPartition, Long> from,
+      Predicate<ConsumerRecord<String, byte[]>> reader) {
+    Map<TopicPartition, Long> next = new HashMap<>();
+    boolean wanted = true;
+    for (TopicPartition key : partitionsOf(topics)) {
+      int offset = from.getOrDefault(key, 0L).intValue();
+      while (wanted && offset < partition(key).size()) {
+        wanted = reader.test(partition(key).get(offset++));
+      }
+      next.put(key, (long) offset);
+    }
+    return next;
   }
 
   /** The number of records that each of these groups has not committed, by topic. */

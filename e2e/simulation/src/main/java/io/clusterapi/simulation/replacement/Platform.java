@@ -1,6 +1,7 @@
 package io.clusterapi.simulation.replacement;
 
 import io.clusterapi.loop.messaging.Backlog;
+import io.clusterapi.loop.messaging.TopicReader;
 import io.clusterapi.schemas.kafka.ConsumerLag;
 import io.clusterapi.schemas.kafka.KafkaSetup;
 import io.clusterapi.simulation.kafka.Log;
@@ -14,6 +15,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.eclipse.microprofile.config.Config;
 
 /** The services' calls of Quarkus, and of the broker beside their channels. */
@@ -57,6 +61,16 @@ public final class Platform {
       throw new TimeoutException();
     }
     return log.lag(groups);
+  }
+
+  @Replaces("io.clusterapi.loop.messaging.TopicReader.read")
+  public static Map<TopicPartition, Long> readTopics(
+      TopicReader real,
+      Set<String> topics,
+      Map<TopicPartition, Long> from,
+      Predicate<ConsumerRecord<String, byte[]>> reader) {
+    Log log = Service.current().channels().log();
+    return log.isUp() ? log.read(topics, from, reader) : from;
   }
 
   @Replaces(BACKLOG + "isEmpty")

@@ -22,12 +22,14 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.avro.specific.SpecificRecord;
 
 /**
@@ -77,6 +79,45 @@ final class RecordFactory {
                   Optional.empty(),
                   Optional.empty()));
     };
+  }
+
+  /** The topics on which a service publishes its API objects. */
+  static List<String> objectTopics(ServiceDefinition definition) {
+    return Stream.concat(
+            Stream.of(Topics.RESOURCE_CHANGED),
+            definition.published().stream().flatMap(row -> topics(row).stream()))
+        .map(Topic::name)
+        .toList();
+  }
+
+  /**
+   * The record that must follow a late one; empty if the late one is right.
+   *
+   * @param current the stored states, of other keys too
+   * @param position of the relay. It lies between the key's past and future revisions
+   */
+  Optional<Outgoing> correction(
+      LateRecords.Late late, List<JournalEntry> current, long position, Instant now) {
+    String topic = late.place().topic();
+    RecordKey key = late.place().key();
+    List<JournalEntry> stored = current.stream().filter(entry -> entry.key().equals(key)).toList();
+    Optional<Outgoing> state =
+        stored.stream()
+            .flatMap(entry -> records(entry).stream())
+            .filter(record -> record.topic().equals(topic))
+            .findFirst();
+    boolean ofNewerBuild =
+        stored.stream().anyMatch(entry -> !entry.isResource() && entry.payload() == null);
+    if (state.isPresent() || late.tombstone() || ofNewerBuild) {
+      return state.filter(record -> record.revision() != late.revision());
+    }
+    String id = "%s-%d-%s-%s".formatted(service, position, topic, key);
+    CloudEvents event =
+        new CloudEvents(id, "tombstone", "/capi/" + service, subject(key), now, null);
+    // It names no UID, since the object may have moved. Its dependants must then stay.
+    return Optional.of(
+        new Outgoing(
+            topic, key.toString(), null, position, event, Optional.empty(), Optional.empty()));
   }
 
   private List<Outgoing> state(JournalEntry entry) {

@@ -4,6 +4,7 @@ import io.clusterapi.failure.HealthIndicator;
 import io.clusterapi.loop.leadership.Leadership;
 import io.clusterapi.loop.persistence.Journal;
 import io.clusterapi.loop.persistence.JournalEntry;
+import io.clusterapi.loop.persistence.PublishedRows;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.loop.trace.Traces;
 import io.clusterapi.schemas.EventCodec;
@@ -11,16 +12,20 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.subscription.UniEmitter;
 import io.smallrye.reactive.messaging.MutinyEmitter;
 import io.smallrye.reactive.messaging.kafka.api.OutgoingKafkaRecordMetadata;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
@@ -56,6 +61,7 @@ public class Relay implements HealthIndicator {
   static final String DELETED_UID_HEADER = "capi-deleted-uid";
 
   private final Journal journal;
+  private final PublishedRows rows;
   private final Leadership leadership;
   private final TopicSetup topics;
   private final RecordFactory factory;
@@ -76,8 +82,13 @@ public class Relay implements HealthIndicator {
   private volatile boolean complained;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
+  private final Queue<Correction> corrections = new ConcurrentLinkedQueue<>();
+
+  private record Correction(List<LateRecords.Late> late, UniEmitter<? super Void> done) {}
+
   public Relay(
       Journal journal,
+      PublishedRows rows,
       Leadership leadership,
       TopicSetup topics,
       ServiceDefinition definition,
@@ -86,6 +97,7 @@ public class Relay implements HealthIndicator {
       Vertx vertx,
       MeterRegistry metrics) {
     this.journal = journal;
+    this.rows = rows;
     this.leadership = leadership;
     this.topics = topics;
     this.factory = new RecordFactory(definition, new EventCodec());
@@ -164,18 +176,62 @@ public class Relay implements HealthIndicator {
     int limit = complained ? 1 : CHUNK;
     leadership
         .held()
+        .chain(this::sendCorrections)
         .chain(() -> journal.after(sent, limit))
         .flatMap(entries -> publish(entries).replaceWith(entries))
         .subscribe()
         .with(this::published, this::failed);
   }
 
+  /** Publishes the current state of these keys between two chunks, where their record is stale. */
+  Uni<Void> correct(List<LateRecords.Late> late) {
+    return Uni.createFrom()
+        .emitter(
+            done -> {
+              corrections.add(new Correction(late, done));
+              wake();
+            });
+  }
+
+  /** A failure goes to the caller of {@link #correct}, and does not hold up the journal. */
+  private Uni<Void> sendCorrections() {
+    Correction next = corrections.poll();
+    if (next == null) {
+      return Uni.createFrom().voidItem();
+    }
+    return rows.current(next.late().stream().map(LateRecords.Late::place).toList(), sent)
+        .chain(current -> sendAll(findCorrections(next.late(), current)))
+        .invoke(() -> next.done().complete(null))
+        .onFailure()
+        .invoke(next.done()::fail)
+        .onFailure()
+        .recoverWithNull()
+        .chain(leadership::held);
+  }
+
+  private List<Outgoing> findCorrections(List<LateRecords.Late> late, List<JournalEntry> current) {
+    if (current.stream().anyMatch(entry -> entry.revision() > sent)) {
+      // A correction must not overtake a deletion, whose tombstone names the deleted object.
+      throw new IllegalStateException("a change of the same object is not published yet");
+    }
+    List<Outgoing> records =
+        late.stream()
+            .flatMap(one -> factory.correction(one, current, sent, Instant.now()).stream())
+            .toList();
+    if (!records.isEmpty()) {
+      LOG.infof("%d records came late; their keys are published again", records.size());
+    }
+    return records;
+  }
+
   private Uni<Void> publish(List<JournalEntry> entries) {
+    return sendAll(entries.stream().flatMap(entry -> records(entry).stream()).toList());
+  }
+
+  private Uni<Void> sendAll(List<Outgoing> records) {
     List<Uni<Void>> sends = new ArrayList<>();
-    for (JournalEntry entry : entries) {
-      for (Outgoing record : records(entry)) {
-        sends.add(send(record).onFailure(Relay::isRefused).recoverWithUni(e -> skip(record, e)));
-      }
+    for (Outgoing record : records) {
+      sends.add(send(record).onFailure(Relay::isRefused).recoverWithUni(e -> skip(record, e)));
     }
     return sends.isEmpty()
         ? Uni.createFrom().voidItem()

@@ -34,7 +34,7 @@ import org.jboss.logging.Logger;
 public class Journal {
   private static final Logger LOG = Logger.getLogger(Journal.class);
   private static final int MISSED_AT_ONCE = 500;
-  private static final String COLUMNS =
+  static final String COLUMNS =
       "revision, change, topic, kind, namespace, name, cluster, former_cluster, uid, object,"
           + " payload, notes, aspects, committed_at";
 
@@ -252,7 +252,7 @@ public class Journal {
   /**
    * Deletes entries that were relayed and are older than this, and the ids of commands that Kafka
    * cannot deliver any more. Kafka deletes a segment a week after its last write, and a segment may
-   * take writes for a week.
+   * take writes for a week. Received tombstones are kept as long.
    */
   public Uni<Integer> prune(Duration age) {
     return pool.preparedQuery(
@@ -265,11 +265,12 @@ public class Journal {
         .call(
             () ->
                 pool.query(
-                        "delete from inbox where taken_at < clock_timestamp() - interval '15 days'")
+                        "with commands as (delete from inbox where taken_at < clock_timestamp() - interval '15 days')"
+                            + " delete from tombstone where received_at < clock_timestamp() - interval '15 days'")
                     .execute());
   }
 
-  private JournalEntry entry(Row row, boolean withPrevious) {
+  JournalEntry entry(Row row, boolean withPrevious) {
     JournalEntry.Change change = JournalEntry.Change.valueOf(row.getString("change"));
     RecordKey key =
         new RecordKey(

@@ -2,6 +2,7 @@ package io.clusterapi.loop.persistence;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.events.Meta;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.schemas.RecordKey;
 import io.smallrye.mutiny.Uni;
@@ -95,6 +96,9 @@ public class ReceivedStates {
       row.put("cluster", received.key().cluster()).put("kind", received.key().kind());
       row.put("name", received.key().name()).put("revision", received.revision());
       row.put("heeded", received.relevant());
+      if (received.state() != null && received.state().get(0) instanceof Meta meta) {
+        row.put("created", meta.getCreatedAt().getEpochSecond());
+      }
       received.gone().ifPresent(uid -> row.put("gone", uid));
       row.put(
           "payload",

@@ -5,6 +5,7 @@ import io.clusterapi.loop.leadership.Leadership;
 import io.clusterapi.loop.messaging.Consumers;
 import io.clusterapi.loop.messaging.HistoryRelay;
 import io.clusterapi.loop.messaging.Relay;
+import io.clusterapi.loop.messaging.TopicCheck;
 import io.clusterapi.loop.persistence.Journal;
 import io.clusterapi.loop.persistence.seal.Resealing;
 import io.clusterapi.loop.plan.ServiceDefinition;
@@ -33,6 +34,7 @@ class Leader {
   private final Journal journal;
   private final Resealing resealing;
   private final Relay relay;
+  private final TopicCheck topicCheck;
   private final HistoryRelay history;
   private final Consumers consumers;
   private final Vertx vertx;
@@ -44,6 +46,7 @@ class Leader {
       Journal journal,
       Resealing resealing,
       Relay relay,
+      TopicCheck topicCheck,
       HistoryRelay history,
       Consumers consumers,
       Vertx vertx) {
@@ -53,6 +56,7 @@ class Leader {
     this.journal = journal;
     this.resealing = resealing;
     this.relay = relay;
+    this.topicCheck = topicCheck;
     this.history = history;
     this.consumers = consumers;
     this.vertx = vertx;
@@ -63,6 +67,7 @@ class Leader {
     long[] positions = journal.positions().await().atMost(PATIENCE);
     address.publish(leadership.term()).await().atMost(PATIENCE);
     relay.start(positions[1]);
+    topicCheck.start(leadership.term());
     history.start(positions[0]);
     vertx.setPeriodic(PRUNE_EVERY.toMillis(), timer -> prune());
     if (definition.owner() == Kinds.of(Secret.class).owner()) {

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.embedded.test.EmbeddedServers;
+import io.clusterapi.events.ClusterObserved;
+import io.clusterapi.events.Meta;
 import io.clusterapi.loop.database.Database;
 import io.clusterapi.loop.leadership.AlwaysLeading;
 import io.clusterapi.loop.leadership.Announcements;
@@ -125,6 +127,59 @@ class LostAnswersTest {
     assertThat(told).containsExactly(2L, 3L, 4L);
   }
 
+  @Test
+  void aClientLearnsWhetherItsWriteHasLeft() {
+    Journal journal = new Journal(pool, new SecretSeal(Optional.empty()), 100, 1 << 20);
+    journal.startAt(1);
+    Commits commits = commits(journal);
+    toLose.set(Integer.MAX_VALUE);
+    try {
+      assertThatThrownBy(() -> commits.commitRequest(creation("sent")).await().atMost(PATIENCE))
+          .isInstanceOf(ResourceStore.OutcomeUnknown.class);
+      // This write waits behind the search for the first one.
+      assertThatThrownBy(() -> commits.commitRequest(creation("kept")).await().atMost(PATIENCE))
+          .isInstanceOf(VertxException.class);
+    } finally {
+      toLose.set(0);
+    }
+    commits.followAll().onFailure().retry().atMost(1).await().atMost(PATIENCE);
+    assertThat(journal.inMemoryAfter(1, 10).orElseThrow())
+        .extracting(entry -> entry.resource().name())
+        .containsExactly("sent");
+  }
+
+  @Test
+  void aStateThatArrivesAfterItsTombstoneIsDropped() {
+    Journal journal = new Journal(pool, new SecretSeal(Optional.empty()), 100, 1 << 20);
+    ReceivedStates intake = new ReceivedStates(pool, statements(journal), commits(journal));
+    byte[] state = {1};
+    accept(intake, observation("known", 5, state));
+    accept(intake, observation("known", 9, null), observation("unheard", 9, null));
+    accept(intake, observation("known", 3, null));
+
+    assertThat(accept(intake, observation("known", 7, state), observation("unheard", 7, state)))
+        .isEmpty();
+    assertThat(accept(intake, observation("known", 10, state))).hasSize(1);
+  }
+
+  /** A provider that is installed again counts its revisions from the start. */
+  @Test
+  void aTombstoneDoesNotHideAnObjectThatWasCreatedLater() {
+    Journal journal = new Journal(pool, new SecretSeal(Optional.empty()), 100, 1 << 20);
+    ReceivedStates intake = new ReceivedStates(pool, statements(journal), commits(journal));
+    ReceivedState tombstone = observation("c1", 900, null);
+    accept(intake, tombstone);
+    ClusterObserved state = new ClusterObserved();
+    state.setMeta(new Meta());
+    state.getMeta().setCreatedAt(Instant.now().plusSeconds(60));
+
+    assertThat(
+            accept(
+                intake,
+                new ReceivedState("topic", tombstone.key(), 2, new byte[] {1}, state, true)))
+        .hasSize(1);
+  }
+
   /** The relay has passed the revisions of what was lost, and others drop what is not newer. */
   @Test
   void whatIsCommittedAfterTheLastCommitsWereLostIsToldAsNewer() {
@@ -205,6 +260,10 @@ class LostAnswersTest {
   }
 
   private static void commit(Commits commits, String name) {
+    commits.commit(creation(name), new ClusterKey("default", "")).await().atMost(PATIENCE);
+  }
+
+  private static Transition creation(String name) {
     ObjectNode born =
         SystemMetadata.born(
             Mapper.toTree(
@@ -216,19 +275,14 @@ class LostAnswersTest {
                     .build()),
             UUID.randomUUID().toString(),
             Instant.now());
-    commits
-        .commit(
-            Transition.of(
-                new Transition.ResourceWrite(
-                    ResourceChange.Type.ADDED,
-                    MAP,
-                    born.at("/metadata/uid").asText(),
-                    born,
-                    null,
-                    null,
-                    List.of())),
-            new ClusterKey("default", ""))
-        .await()
-        .atMost(PATIENCE);
+    return Transition.of(
+        new Transition.ResourceWrite(
+            ResourceChange.Type.ADDED,
+            MAP,
+            born.at("/metadata/uid").asText(),
+            born,
+            null,
+            null,
+            List.of()));
   }
 }

@@ -154,7 +154,8 @@ class WatchTest {
   @Test
   void aStateAndItsTombstoneInOneBatchLeaveNothing() {
     accept(observation("a", 5), tombstone("a", 6));
-    assertThat(accept(observation("a", 5))).hasSize(1);
+    assertThat(accept(observation("a", 5))).isEmpty();
+    assertThat(accept(tombstone("a", 7))).isEmpty();
   }
 
   @Test
