@@ -20,7 +20,6 @@ import io.clusterapi.model.operations.EtcdRestore;
 import io.clusterapi.model.operations.EtcdSnapshot;
 import io.clusterapi.model.order.Orders;
 import io.clusterapi.planning.Note;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.semver4j.Semver;
@@ -33,7 +32,8 @@ public final class Rebuild {
     Optional<EtcdRestore> restore = Restores.findRunning(scope.cluster(), scope.snapshot());
     if (restore.isEmpty()) {
       int count = scope.memory().restores().size();
-      annotate(EtcdRestore.COUNT, count == 0 ? null : Integer.toString(count), scope);
+      Metadata.setAnnotation(
+          scope.object(), EtcdRestore.COUNT, count == 0 ? null : Integer.toString(count));
       return;
     }
     String name = Metadata.name(restore.get());
@@ -47,7 +47,7 @@ public final class Rebuild {
         .named(EtcdSnapshot.class, restore.get().getSpec().snapshotName)
         .map(EtcdSnapshot::getStatus)
         .map(status -> status.takenAt)
-        .ifPresent(time -> annotate(EtcdRestore.SNAPSHOT_TIME, time, scope));
+        .ifPresent(time -> Metadata.setAnnotation(scope.object(), EtcdRestore.SNAPSHOT_TIME, time));
     Metadata.setAnnotation(scope.object(), Labels.REMEDIATION_IN_PROGRESS, null);
     scope.remember(scope.memory().restoredBy(name));
     scope.operations().stream()
@@ -111,11 +111,5 @@ public final class Rebuild {
                 scope.machines().stream().map(ControlPlaneMachine::version))
             .map(Versions::of)
             .anyMatch(named::isLowerThan);
-  }
-
-  private static void annotate(String key, String value, ControlPlaneScope scope) {
-    if (!Objects.equals(value, Metadata.annotations(scope.object()).get(key))) {
-      Metadata.setAnnotation(scope.object(), key, value);
-    }
   }
 }

@@ -23,7 +23,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -70,14 +69,9 @@ public final class Rotations {
     boolean atWork =
         RolloutGate.findRotation(controlPlane).isPresent()
             && running.filter(memory -> memory.step() != RotationMemory.Step.Done).isPresent();
-    if (atWork
-        != Metadata.annotations(controlPlane).containsKey(RolloutAnnotations.ROTATION_AT_WORK)) {
-      Metadata.setAnnotation(
-          controlPlane, RolloutAnnotations.ROTATION_AT_WORK, atWork ? "true" : null);
-    }
-    if (!Objects.equals(step, stepOf(controlPlane))) {
-      Metadata.setAnnotation(controlPlane, CredentialRotation.STEP, step);
-    }
+    Metadata.setAnnotation(
+        controlPlane, RolloutAnnotations.ROTATION_AT_WORK, atWork ? "true" : null);
+    Metadata.setAnnotation(controlPlane, CredentialRotation.STEP, step);
     running
         .map(RotationMemory::workersSince)
         .ifPresent(

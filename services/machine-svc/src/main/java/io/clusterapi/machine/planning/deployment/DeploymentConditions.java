@@ -1,6 +1,5 @@
 package io.clusterapi.machine.planning.deployment;
 
-import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.RolloutGate;
 import io.clusterapi.machine.planning.machine.MachineFaults;
 import io.clusterapi.machine.planning.machine.Machines;
@@ -33,8 +32,7 @@ final class DeploymentConditions {
       List<MachineSet> sets,
       Machines machines,
       RolloutGate gate,
-      ClusterSnapshot snapshot) {
-    Instant now = snapshot.now();
+      Instant now) {
     MachineDeploymentStatus status = deployment.getStatus();
 
     Replicas all = Replicas.of(machines);

@@ -121,7 +121,7 @@ public final class MachineDeploymentController implements Controller<MachineDepl
           .forEach(scope::wakeAt);
     }
     Machines machines = Machines.of(snapshot).where(machine -> isOf(machine.labels(), deployment));
-    DeploymentConditions.updateStatus(deployment, sets, machines, gate, snapshot);
+    DeploymentConditions.updateStatus(deployment, sets, machines, gate, scope.now());
     inPlace.finish();
     return scope.build();
   }
