@@ -21,6 +21,7 @@ import io.smallrye.mutiny.Uni;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Drives a resource that its document describes completely. Differences are corrected, guarded by
@@ -174,12 +175,23 @@ class DocumentDriver extends ArmDriver {
           }
         }
       }
-      case SUBNET -> put(attributes, "range", properties.path("addressPrefix"));
+      case NETWORK -> attributes.put(PartKeys.RANGES, ranges(properties.path("addressSpace")));
+      case SUBNET -> attributes.put(PartKeys.RANGES, ranges(properties));
       default -> {
         // The identifier is enough.
       }
     }
     return attributes;
+  }
+
+  private static String ranges(JsonNode holder) {
+    return holder.path("addressPrefixes").isEmpty()
+        ? holder.path("addressPrefix").asText("")
+        : holder
+            .path("addressPrefixes")
+            .valueStream()
+            .map(JsonNode::asText)
+            .collect(Collectors.joining(","));
   }
 
   private static void put(Map<String, String> attributes, String name, JsonNode value) {

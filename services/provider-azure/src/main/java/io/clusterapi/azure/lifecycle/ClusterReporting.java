@@ -57,6 +57,7 @@ final class ClusterReporting {
 
   void report(String cluster, int apiPort) {
     identifiers();
+    OpenRanges.fill(object.getSpec(), parts);
     failureDomains();
     status.longRunningOperationStates = operations(parts);
     V1Beta1Conditions conditions = new V1Beta1Conditions(status.conditions, now);
@@ -106,7 +107,10 @@ final class ClusterReporting {
           condition,
           lost ? Severity.Error : Severity.Warning,
           AzureConditions.FAILED,
-          broken.get().key() + ": " + broken.get().message());
+          broken.get().key()
+              + ": "
+              + broken.get().message()
+              + OpenRanges.remedy(object.getSpec(), broken.get()));
       return false;
     }
     long ready = states.stream().filter(PartState::ready).count();

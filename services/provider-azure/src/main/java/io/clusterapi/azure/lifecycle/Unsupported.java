@@ -41,7 +41,11 @@ final class Unsupported {
               + " apply the object again to have them filled in");
     }
     return network.subnets.stream()
-        .filter(subnet -> subnet.cidrBlocks == null || subnet.cidrBlocks.isEmpty())
+        .filter(
+            subnet ->
+                subnet.cidrBlocks == null
+                    ? "bastion".equals(subnet.role)
+                    : subnet.cidrBlocks.isEmpty())
         .findFirst()
         .map(
             subnet ->

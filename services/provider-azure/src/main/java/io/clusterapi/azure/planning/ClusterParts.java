@@ -7,9 +7,12 @@ import static io.clusterapi.azure.planning.Place.named;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.Mapper;
 import io.clusterapi.model.infrastructure.azure.AzureCluster;
+import io.clusterapi.model.infrastructure.azure.AzureClusterSpec;
 import io.clusterapi.model.infrastructure.azure.AzureClusterSpec.AzureBastion;
 import io.clusterapi.model.infrastructure.azure.NetworkSpec.SubnetSpec;
+import io.clusterapi.model.infrastructure.azure.descriptor.AzureRanges;
 import io.clusterapi.provider.part.DesiredParts;
 import io.clusterapi.provider.part.PartSpec;
 import io.clusterapi.provider.part.PartState;
@@ -38,11 +41,21 @@ public final class ClusterParts {
     this.cluster = cluster;
     this.apiPort = apiPort;
     this.known = known;
-    this.place = new Place(object);
+    this.place = new Place(withRanges(object));
     this.resources =
         new ClusterResources(
             place,
             new AzureTags(cluster, object.getMetadata().getUid(), object.getSpec().additionalTags));
+  }
+
+  /** The default ranges reach Azure only if the network is new. */
+  private static AzureCluster withRanges(AzureCluster object) {
+    ObjectNode spec = Mapper.valueToTree(object.getSpec());
+    AzureRanges.complete(spec);
+    AzureCluster complete = new AzureCluster();
+    complete.setMetadata(object.getMetadata());
+    complete.setSpec(Mapper.value(spec, AzureClusterSpec.class));
+    return complete;
   }
 
   /** Whether the network is the cluster's own; empty until it is known. */

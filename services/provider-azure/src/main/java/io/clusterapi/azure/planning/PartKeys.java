@@ -14,6 +14,9 @@ public final class PartKeys {
   /** Attribute of a size: whether network interfaces can be accelerated. */
   public static final String ACCELERATED = "acceleratedNetworking";
 
+  /** Attribute of a network or a subnet: its address ranges, with commas between them. */
+  public static final String RANGES = "ranges";
+
   public static final String KEY_ZONES = "zones";
   public static final String KEY_GROUP = "resource-group";
   public static final String KEY_NETWORK = "virtual-network";

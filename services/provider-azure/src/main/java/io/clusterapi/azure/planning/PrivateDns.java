@@ -54,7 +54,8 @@ final class PrivateDns {
                 ArmType.DNS_RECORD,
                 zone + "/" + Place.API_RECORD,
                 Json.object("properties", record))
-            .dependsOn(PartKeys.KEY_DNS_ZONE));
+            .dependsOn(PartKeys.KEY_DNS_ZONE)
+            .after(PartKeys.KEY_API_BALANCER));
     return specs;
   }
 

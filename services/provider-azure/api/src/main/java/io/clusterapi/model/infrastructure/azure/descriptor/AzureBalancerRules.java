@@ -42,7 +42,7 @@ final class AzureBalancerRules {
         problems.forbidden(at + ".availabilityZones", "an edge zone has no availability zones");
       }
       if (field.equals("apiServerLB")) {
-        apiServer(balancer, controlPlaneRanges(network), at, problems);
+        apiServer(balancer, at, problems);
       } else {
         outbound(balancer, at, problems);
       }
@@ -52,6 +52,21 @@ final class AzureBalancerRules {
       problems.forbidden(
           path + ".controlPlaneOutboundLB",
           "only an internal API server needs it: the public load balancer is the way out already");
+    }
+  }
+
+  static void checkNesting(JsonNode network, String path, Problems problems) {
+    JsonNode ranges = controlPlaneRanges(network);
+    JsonNode frontends = Trees.at(network, "apiServerLB.frontendIPs");
+    for (int i = 0; i < frontends.size(); i++) {
+      String address = frontends.get(i).path("privateIP").asText();
+      if (Cidrs.valid(address + "/32")
+          && AzureClusterSpecRules.isOutside(address + "/32", ranges)) {
+        problems.invalid(
+            path + ".apiServerLB.frontendIPs[" + i + "].privateIP",
+            address,
+            "must be within the subnet of the control plane, " + ranges);
+      }
     }
   }
 
@@ -66,8 +81,7 @@ final class AzureBalancerRules {
         .path("cidrBlocks");
   }
 
-  private static void apiServer(
-      JsonNode balancer, JsonNode ranges, String path, Problems problems) {
+  private static void apiServer(JsonNode balancer, String path, Problems problems) {
     boolean internal = balancer.path("type").asText().equals("Internal");
     JsonNode frontends = balancer.path("frontendIPs");
     int privates = 0;
@@ -87,11 +101,6 @@ final class AzureBalancerRules {
       privates++;
       if (address.contains(":") || !Cidrs.valid(address + "/32")) {
         problems.invalid(at + ".privateIP", address, "must be an IPv4 address");
-      } else if (AzureClusterSpecRules.isOutside(address + "/32", ranges)) {
-        problems.invalid(
-            at + ".privateIP",
-            address,
-            "must be within the subnet of the control plane, " + ranges);
       }
     }
     int publics = frontends.size() - privates;
@@ -173,6 +182,12 @@ final class AzureBalancerRules {
       boolean api = field.equals("apiServerLB");
       if (!api) {
         ChangedPaths.refuse(object, old, path + ".backendPool", problems);
+      }
+      // The user may correct an address that Azure has refused.
+      if (api
+          && !Trees.at(old, "status.ready").asBoolean()
+          && AzureClusterRules.hasFailed(old, "load-balancer-apiserver")) {
+        continue;
       }
       JsonNode after = Trees.at(object, path + ".frontendIPs");
       for (JsonNode before : Trees.at(old, path + ".frontendIPs")) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.admission.Trees;
+import java.util.Optional;
 import java.util.Set;
 
 /** Sets upstream's default names, ranges and load balancers of a cluster on Azure. */
@@ -15,7 +16,7 @@ final class AzureClusterDefaults {
   /**
    * @param cluster name of the AzureCluster
    */
-  static void apply(ObjectNode object, String path, String cluster) {
+  static void apply(ObjectNode object, String path, String cluster, Optional<ObjectNode> existing) {
     ObjectNode spec = Trees.objectAt(object, path);
     if (spec == null) {
       return;
@@ -29,8 +30,14 @@ final class AzureClusterDefaults {
     }
     Trees.setDefault(network, "vnet.resourceGroup", Trees.text(spec, "resourceGroup"));
     Trees.setDefault(network, "vnet.name", cluster + "-vnet");
-    if (network.path("vnet") instanceof ObjectNode vnet && !vnet.has("cidrBlocks")) {
-      vnet.putArray("cidrBlocks").add("10.0.0.0/8");
+    bastion(spec, cluster);
+    boolean mayExist =
+        AzureRanges.namesNetwork(spec, cluster)
+            || existing.filter(AzureIgnoredSettings::hasUsersNetwork).isPresent();
+    addSubnets(network, cluster);
+    existing.ifPresent(old -> AzureRanges.keepStored(spec, Trees.at(old, path)));
+    if (!mayExist) {
+      AzureRanges.applyDefaults(spec);
     }
     subnets(network, cluster);
     apiServer(network, cluster);
@@ -50,10 +57,9 @@ final class AzureClusterDefaults {
         Trees.setDefault(one, "resourceGroup", Trees.text(spec, "resourceGroup"));
       }
     }
-    bastion(spec, cluster);
   }
 
-  private static void subnets(ObjectNode network, String cluster) {
+  private static void addSubnets(ObjectNode network, String cluster) {
     if (!network.has("subnets")) {
       network.putArray("subnets");
     }
@@ -64,6 +70,20 @@ final class AzureClusterDefaults {
       subnets.addObject().put("role", "control-plane");
       subnets.addObject().put("role", "node");
     }
+    for (JsonNode element : subnets) {
+      if (element instanceof ObjectNode subnet && !Trees.text(subnet, "role").equals("bastion")) {
+        Trees.setDefault(
+            subnet,
+            "name",
+            cluster + (isForNodes(subnet) ? "-node-subnet" : "-controlplane-subnet"));
+      }
+    }
+  }
+
+  private static void subnets(ObjectNode network, String cluster) {
+    if (!(network.get("subnets") instanceof ArrayNode subnets)) {
+      return;
+    }
     int nodes = 0;
     for (JsonNode element : subnets) {
       if (!(element instanceof ObjectNode subnet)) {
@@ -71,14 +91,10 @@ final class AzureClusterDefaults {
       }
       switch (subnet.path("role").asText()) {
         case "control-plane" -> {
-          Trees.setDefault(subnet, "name", cluster + "-controlplane-subnet");
-          range(subnet, "10.0.0.0/16");
           Trees.setDefault(subnet, "securityGroup.name", cluster + "-controlplane-nsg");
         }
         case "node", "cluster", "all" -> {
           nodes++;
-          Trees.setDefault(subnet, "name", cluster + "-node-subnet");
-          range(subnet, "10." + nodes + ".0.0/16");
           Trees.setDefault(subnet, "securityGroup.name", cluster + "-node-nsg");
           Trees.setDefault(subnet, "routeTable.name", cluster + "-node-routetable");
           if (!hasIpv6(subnet)) {
@@ -116,7 +132,7 @@ final class AzureClusterDefaults {
     }
   }
 
-  private static boolean isForNodes(JsonNode subnet) {
+  static boolean isForNodes(JsonNode subnet) {
     return Set.of("node", "cluster", "all").contains(subnet.path("role").asText());
   }
 
@@ -126,12 +142,6 @@ final class AzureClusterDefaults {
 
   private static boolean hasIpv6Nodes(ObjectNode network) {
     return network.path("subnets").valueStream().anyMatch(one -> isForNodes(one) && hasIpv6(one));
-  }
-
-  private static void range(ObjectNode subnet, String range) {
-    if (!subnet.has("cidrBlocks")) {
-      subnet.putArray("cidrBlocks").add(range);
-    }
   }
 
   private static void apiServer(ObjectNode network, String cluster) {
@@ -195,9 +205,6 @@ final class AzureClusterDefaults {
     Trees.setDefault(bastion, "enableTunneling", false);
     Trees.setDefault(bastion, "subnet.name", "AzureBastionSubnet");
     Trees.setDefault(bastion, "subnet.role", "bastion");
-    if (bastion.path("subnet") instanceof ObjectNode subnet) {
-      range(subnet, "10.255.255.224/27");
-    }
     Trees.setDefault(bastion, "publicIP.name", cluster + "-azure-bastion-pip");
   }
 }

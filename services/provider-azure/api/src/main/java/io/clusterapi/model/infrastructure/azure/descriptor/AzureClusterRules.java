@@ -36,7 +36,6 @@ final class AzureClusterRules implements Rules {
     "spec.networkSpec.privateDNSZone",
     "spec.networkSpec.vnet.resourceGroup",
     "spec.networkSpec.vnet.name",
-    "spec.networkSpec.vnet.cidrBlocks",
     "spec.extendedLocation"
   };
 
@@ -44,7 +43,7 @@ final class AzureClusterRules implements Rules {
   public void applyDefaults(ObjectNode object, Optional<ObjectNode> existing) {
     String name = Trees.text(object, "metadata.name");
     if (!name.isEmpty()) {
-      AzureClusterDefaults.apply(object, "spec", name);
+      AzureClusterDefaults.apply(object, "spec", name, existing);
     }
   }
 
@@ -62,6 +61,10 @@ final class AzureClusterRules implements Rules {
     }
     JsonNode spec = object.path("spec");
     AzureClusterSpecRules.check(spec, "spec", problems);
+    // In the user's network Azure's ranges count, and the spec may have others.
+    if (existing.filter(AzureIgnoredSettings::hasUsersNetwork).isEmpty()) {
+      AzureClusterSpecRules.checkNesting(spec, "spec", problems);
+    }
     if (Trees.text(spec, "identityRef.name").isEmpty()) {
       problems.required("spec.identityRef", "the name of an AzureClusterIdentity must be given");
     }
@@ -95,7 +98,8 @@ final class AzureClusterRules implements Rules {
     }
     JsonNode subnets = Trees.at(object, "spec.networkSpec.subnets");
     for (int i = 0; i < subnets.size(); i++) {
-      if (subnets.path(i).path("cidrBlocks").isEmpty()) {
+      if (subnets.path(i).path("cidrBlocks").isEmpty()
+          && Trees.text(subnets.path(i), "role").equals("bastion")) {
         all.add(
             FieldError.required(
                 "spec.networkSpec.subnets[" + i + "].cidrBlocks", "an IPv4 range of the network"));
@@ -123,10 +127,11 @@ final class AzureClusterRules implements Rules {
     if (Trees.at(old, "spec.controlPlaneEndpoint.port").asInt() != 0) {
       ChangedPaths.refuse(object, old, "spec.controlPlaneEndpoint.port", problems);
     }
+    keepRanges(object, old, "spec.networkSpec.vnet.cidrBlocks", problems);
     String bastion = "spec.bastionSpec.azureBastion";
     if (!Trees.at(old, bastion).isMissingNode() && !Trees.at(object, bastion).isMissingNode()) {
-      for (String field :
-          new String[] {".name", ".subnet.cidrBlocks", ".subnet.role", ".publicIP.name"}) {
+      keepRanges(object, old, bastion + ".subnet.cidrBlocks", problems);
+      for (String field : new String[] {".name", ".subnet.role", ".publicIP.name"}) {
         ChangedPaths.refuse(object, old, bastion + field, problems);
       }
       if (Trees.text(old, bastion + ".sku").equals("Standard")) {
@@ -140,6 +145,24 @@ final class AzureClusterRules implements Rules {
     }
     peerings(object, old, problems);
     subnets(object, old, problems);
+  }
+
+  private static void keepRanges(
+      ObjectNode object, ObjectNode old, String path, Problems problems) {
+    if (areFixed(Trees.at(old, path), old)) {
+      ChangedPaths.refuse(object, old, path, problems);
+    }
+  }
+
+  /** The ranges of the user's network only describe it, so the user may correct them. */
+  private static boolean areFixed(JsonNode ranges, ObjectNode old) {
+    return !ranges.isMissingNode() && !AzureIgnoredSettings.hasUsersNetwork(old);
+  }
+
+  /** Whether a condition reports a failure of a part whose key begins so. */
+  static boolean hasFailed(ObjectNode stored, String part) {
+    return Trees.at(stored, "status.conditions").findValuesAsText("message").stream()
+        .anyMatch(message -> message.startsWith(part));
   }
 
   // A peering cannot be led to another network.
@@ -166,11 +189,19 @@ final class AzureClusterRules implements Rules {
   private static void subnets(ObjectNode object, ObjectNode old, Problems problems) {
     JsonNode after = Trees.at(object, "spec.networkSpec.subnets");
     for (JsonNode before : Trees.at(old, "spec.networkSpec.subnets")) {
+      // A subnet that Azure lacks has no machines.
+      if (!before.has("id") && hasFailed(old, "subnet-")) {
+        continue;
+      }
+      List<String> fixed =
+          areFixed(before.path("cidrBlocks"), old)
+              ? List.of("cidrBlocks", "role")
+              : List.of("role");
       boolean found = false;
       for (int i = 0; i < after.size(); i++) {
         if (after.get(i).path("name").equals(before.path("name"))) {
           found = true;
-          for (String field : new String[] {"cidrBlocks", "role"}) {
+          for (String field : fixed) {
             if (!after.get(i).path(field).equals(before.path(field))) {
               problems.invalid(
                   "spec.networkSpec.subnets[" + i + "]." + field,

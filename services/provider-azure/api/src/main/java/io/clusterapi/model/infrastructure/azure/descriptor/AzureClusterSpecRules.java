@@ -77,7 +77,7 @@ final class AzureClusterSpecRules {
       String at = path + "[" + i + "]";
       roles.add(subnet.path("role").asText());
       name(subnet.path("name"), SUBNET, at + ".name", problems);
-      ranges(subnet, network, at, problems);
+      ranges(subnet, at, problems);
       rules(subnet.path("securityGroup").path("securityRules"), at, problems);
     }
     boolean both = roles.contains("cluster") || roles.contains("all");
@@ -88,7 +88,7 @@ final class AzureClusterSpecRules {
     }
   }
 
-  private static void ranges(JsonNode subnet, JsonNode network, String path, Problems problems) {
+  private static void ranges(JsonNode subnet, String path, Problems problems) {
     JsonNode ranges = subnet.path("cidrBlocks");
     Cidrs.checkAll(ranges, path + ".cidrBlocks", problems);
     for (int i = 0; i < ranges.size(); i++) {
@@ -97,7 +97,6 @@ final class AzureClusterSpecRules {
       if (Cidrs.valid(range) && range.contains(":") && length(range) != 64) {
         problems.invalid(at, range, "an IPv6 range of a subnet must be a /64");
       }
-      inside(range, Trees.at(network, "vnet.cidrBlocks"), at, problems);
     }
   }
 
@@ -137,7 +136,7 @@ final class AzureClusterSpecRules {
       problems.invalid(
           path + ".subnet.name", subnet.path("name"), "Azure requires " + BASTION_SUBNET);
     }
-    ranges(subnet, spec.path("networkSpec"), path + ".subnet", problems);
+    ranges(subnet, path + ".subnet", problems);
     JsonNode ranges = subnet.path("cidrBlocks");
     String first = ranges.path(0).asText();
     if (ranges.isArray()
@@ -163,9 +162,29 @@ final class AzureClusterSpecRules {
     }
   }
 
-  private static void inside(String range, JsonNode networks, String path, Problems problems) {
-    if (Cidrs.valid(range) && isOutside(range, networks)) {
-      problems.invalid(path, range, "must be within the virtual network, " + networks);
+  /** Checks that the subnets are in the network, and private addresses in their subnet. */
+  static void checkNesting(JsonNode spec, String path, Problems problems) {
+    JsonNode networks = Trees.at(spec, "networkSpec.vnet.cidrBlocks");
+    JsonNode subnets = Trees.at(spec, "networkSpec.subnets");
+    for (int i = 0; i < subnets.size(); i++) {
+      inside(subnets.get(i), networks, path + ".networkSpec.subnets[" + i + "]", problems);
+    }
+    String bastion = "bastionSpec.azureBastion.subnet";
+    inside(Trees.at(spec, bastion), networks, path + "." + bastion, problems);
+    AzureBalancerRules.checkNesting(spec.path("networkSpec"), path + ".networkSpec", problems);
+  }
+
+  private static void inside(JsonNode subnet, JsonNode networks, String path, Problems problems) {
+    JsonNode ranges = subnet.path("cidrBlocks");
+    for (int i = 0; i < ranges.size(); i++) {
+      String range = ranges.get(i).asText();
+      if (Cidrs.valid(range) && isOutside(range, networks)) {
+        problems.invalid(
+            path + ".cidrBlocks[" + i + "]",
+            range,
+            "must be within the virtual network, %s: set cidrBlocks in both the vnet and the subnet"
+                .formatted(networks));
+      }
     }
   }
 

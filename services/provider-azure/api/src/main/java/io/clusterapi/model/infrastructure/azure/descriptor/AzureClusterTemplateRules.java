@@ -26,6 +26,7 @@ final class AzureClusterTemplateRules implements Rules {
   @Override
   public void validate(ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
     AzureClusterSpecRules.check(Trees.at(object, SPEC), SPEC, problems);
+    AzureClusterSpecRules.checkNesting(Trees.at(object, SPEC), SPEC, problems);
     NewValues.refuse(
         object, existing, one -> AzureRefusals.ofCluster(Trees.at(one, SPEC), SPEC), problems);
     TemplateRules.metadata(object, problems);

@@ -51,7 +51,7 @@ final class AzureIgnoredSettings {
   }
 
   /** The provider makes the named security groups only in its own network. */
-  private static boolean hasUsersNetwork(ObjectNode stored) {
+  static boolean hasUsersNetwork(ObjectNode stored) {
     List<String> conditions = Trees.at(stored, "status.conditions").findValuesAsText("type");
     return conditions.contains("SubnetsReady")
         && !conditions.contains("SecurityGroupsReady")
