@@ -162,9 +162,10 @@ final class ArmStore {
     before.ifPresent(old -> settled(old));
     if (before.isEmpty()
         && call.list(type.arm()).size() >= faults.quota(type.arm()).orElse(Integer.MAX_VALUE)) {
+      boolean address = type == AzureType.PUBLIC_IP;
       throw new ArmError(
-          409,
-          "QuotaExceeded",
+          address ? 400 : 409,
+          address ? "IPv4StandardSkuPublicIpCountLimitReached" : "QuotaExceeded",
           "The subscription cannot have more resources of type " + type.arm());
     }
     neighbours(call, type);

@@ -14,6 +14,8 @@ import java.util.UUID;
 
 /** Virtual machines, their disks, and availability sets. */
 final class ComputeShapes {
+  static final int FAULT_DOMAINS = 3;
+
   private static final int MOST_CUSTOM_DATA = 64 * 1024;
 
   /** What a machine is made with and keeps. */
@@ -34,8 +36,32 @@ final class ComputeShapes {
       throw ArmError.invalid(
           "InvalidParameter", "An availability set of managed machines has the sku Aligned.");
     }
+    int domains = document.at("/properties/platformFaultDomainCount").asInt(1);
+    if (domains < 1 || domains > FAULT_DOMAINS) {
+      throw ArmError.invalid(
+          "InvalidParameter", "The fault domain count must be 1 to %d.".formatted(FAULT_DOMAINS));
+    }
     NetworkShapes.properties(document).remove("virtualMachines");
     return null;
+  }
+
+  /** Refuses the settings that no size of machine can have. */
+  static void checkSettings(JsonNode properties) {
+    for (String type : properties.path("storageProfile").findValuesAsText("storageAccountType")) {
+      if (!type.matches("(?i)(StandardSSD|Premium)_[LZ]RS|(Standard|UltraSSD|PremiumV2)_LRS")) {
+        throw ArmError.invalid(
+            "InvalidParameter", "There is no storageAccountType %s.".formatted(type));
+      }
+    }
+    String system = properties.at("/storageProfile/osDisk/managedDisk/storageAccountType").asText();
+    if (system.matches("(?i)(UltraSSD|PremiumV2)_LRS")) {
+      throw ArmError.invalid("InvalidParameter", system + " can be used only with data disks.");
+    }
+    JsonNode security = properties.path("securityProfile");
+    if (!security.has("securityType")
+        && security.path("uefiSettings").valueStream().anyMatch(JsonNode::asBoolean)) {
+      throw ArmError.invalid("InvalidParameter", "uefiSettings needs a securityType.");
+    }
   }
 
   /** The machines of an availability set. */

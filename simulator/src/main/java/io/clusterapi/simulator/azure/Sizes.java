@@ -86,6 +86,21 @@ final class Sizes {
   static ArrayNode list(String subscription, String region) {
     ArrayNode all = array();
     ALL.values().forEach(size -> all.add(shown(size, subscription, region)));
+    all.add(
+        object(
+            "resourceType",
+            "availabilitySets",
+            "name",
+            "Aligned",
+            "locations",
+            array(region),
+            "capabilities",
+            array(
+                object(
+                    "name",
+                    "MaximumPlatformFaultDomainCount",
+                    "value",
+                    Integer.toString(ComputeShapes.FAULT_DOMAINS)))));
     return all;
   }
 
@@ -152,13 +167,20 @@ final class Sizes {
 
   /** Refuses a machine whose size is not there, or cannot do what the document wants of it. */
   static void check(ArmCall call, ObjectNode document, JsonNode properties) {
+    ComputeShapes.checkSettings(properties);
+    JsonNode zones = document.path("zones");
+    for (int i = 0; i < Math.max(1, zones.size()); i++) {
+      check(call, document, properties, zones.path(i).asText(""));
+    }
+  }
+
+  private static void check(ArmCall call, ObjectNode document, JsonNode properties, String zone) {
     String name = properties.at("/hardwareProfile/vmSize").asText();
     Size size =
         Optional.ofNullable(ALL.get(name.toLowerCase(Locale.ROOT)))
             .orElseThrow(
                 () -> invalid("The value %s provided for the VM size is not valid.", name));
     String region = document.path("location").asText();
-    String zone = document.path("zones").path(0).asText("");
     if (!zone.isEmpty() && !AzureInventory.zones(region).contains(zone)) {
       throw ArmError.invalid(
           "ZoneNotSupportedForRegion",

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StrictAzureTest {
   private static final String GROUP = SUBSCRIPTION + "/resourceGroups/c1";
@@ -115,6 +117,28 @@ class StrictAzureTest {
     assertThat(arm.delete(COMPUTE + "virtualMachines/quiet").statusCode()).isEqualTo(204);
     now = now.plusSeconds(refused.headers().firstValueAsLong("Retry-After").orElseThrow());
     assertThat(arm.delete(busy).statusCode()).isEqualTo(204);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "virtualMachines | 'storageProfile':{'osDisk':{'managedDisk':{'storageAccountType':'UltraSSD_LRS'}}} | only with data disks",
+        "virtualMachines | 'storageProfile':{'dataDisks':[{'managedDisk':{'storageAccountType':'Gold'}}]} | Gold",
+        "virtualMachines | 'securityProfile':{'uefiSettings':{'vTpmEnabled':true}} | securityType",
+        "availabilitySets | 'platformFaultDomainCount':4 | 1 to 3"
+      })
+  void aSettingThatAzureLacksIsRefused(String type, String setting, String words) {
+    String body =
+        "{'location':'westus','sku':{'name':'Aligned'},'properties':{'hardwareProfile':{'vmSize':'Standard_D2s_v3'},%s}}"
+            .formatted(setting);
+
+    assertThat(
+            json(arm.put(COMPUTE + type + "/one", body.replace('\'', '"')))
+                .at("/error/message")
+                .asText())
+        .contains(words);
   }
 
   private void createSet(String name) {
