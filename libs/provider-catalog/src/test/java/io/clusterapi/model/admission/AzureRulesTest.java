@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Yaml;
 import io.clusterapi.model.admission.gate.Admission;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -197,7 +198,6 @@ class AzureRulesTest {
         "spec.additionalTags | {a/b: c} | spec.additionalTags: Invalid value",
         "spec.networkSpec.vnet | {cidrBlocks: [10.0.0.0]} | spec.networkSpec.vnet.cidrBlocks[0]: Invalid value",
         "spec.networkSpec.vnet | {cidrBlocks: [10.0.0.0/16]} | spec.networkSpec.subnets[1].cidrBlocks[0]: Invalid value",
-        "spec.networkSpec.subnets | [{name: n, role: node}] | spec.networkSpec.subnets: Required value: one subnet must have the role control-plane",
         "spec.networkSpec.apiServerLB | {sku: Basic} | spec.networkSpec.apiServerLB.sku: Invalid value",
         "spec.networkSpec.apiServerLB | {idleTimeoutInMinutes: 3} | spec.networkSpec.apiServerLB.idleTimeoutInMinutes: Invalid value",
         "spec.networkSpec.apiServerLB | {frontendIPs: [{name: a, privateIP: 10.0.0.9}]} | spec.networkSpec.apiServerLB.frontendIPs: Invalid value",
@@ -321,5 +321,102 @@ class AzureRulesTest {
   void credentialsHaveWhatTheirKindNeeds(String spec, String refusal) {
     assertThat(refusals(with("AzureClusterIdentity", "spec", spec)))
         .anyMatch(line -> line.startsWith(refusal));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"node, c1-controlplane-subnet", "control-plane, c1-node-subnet"})
+  void aRoleWithoutASubnetGetsTheDefaultSubnet(String role, String added) {
+    String subnets = "[{name: own, role: %s}]".formatted(role);
+
+    assertThat(
+            create(with("AzureCluster", "spec.networkSpec.subnets", subnets))
+                .object()
+                .at("/spec/networkSpec/subnets/1/name")
+                .asText())
+        .isEqualTo(added);
+    assertThat(
+            refusals(
+                with("AzureClusterTemplate", "spec.template.spec.networkSpec.subnets", subnets)))
+        .isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', 10.1.0.100", "10.4.4.128/25, 10.4.4.228", "10.4.4.32/28, 10.4.4.46"})
+  void theDefaultPrivateAddressFollowsTheSubnet(String range, String address) {
+    String network =
+        "{apiServerLB: {type: Internal}, subnets: [{name: s, role: cluster, cidrBlocks: [%s]}]}"
+            .formatted(range);
+
+    assertThat(
+            create(with("AzureCluster", "spec.networkSpec", network))
+                .object()
+                .findValuesAsText("privateIP"))
+        .containsExactly(address);
+  }
+
+  /** A gateway that nobody makes would keep the nodes out of the outbound load balancer. */
+  @Test
+  void anExistingSubnetGetsNoDefaultGateway() {
+    String network = "{vnet: {name: campus}, subnets: [{name: s, role: cluster%s}]}";
+    ObjectNode existing = with("AzureCluster", "spec.networkSpec", network.formatted(", id: s"));
+    ObjectNode stored = create(with(existing, "spec.networkSpec", network.formatted(""))).object();
+
+    assertThat(create(existing).object().findValues("natGateway")).isEmpty();
+    assertThat(Objects.update(stored, existing).object().findValues("natGateway")).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "osDisk.managedDisk | {storageAccountType: UltraSSD_LRS} | only for data disks",
+        "osDisk.managedDisk | {storageAccountType: Gold} | Premium_LRS",
+        "dataDisks | [{nameSuffix: a, diskSizeGB: 8, cachingType: ReadOnly, managedDisk: {storageAccountType: UltraSSD_LRS}}] | set None",
+        "diagnostics.boot | {storageAccountType: UserManaged} | set userManaged",
+        "diagnostics.boot | {storageAccountType: Disabled, userManaged: {storageAccountURI: 'https://a.example'}} | has no effect",
+        "securityProfile | {uefiSettings: {vTpmEnabled: true}} | TrustedLaunch",
+        "securityProfile | {securityType: ConfidentialVM} | TrustedLaunch",
+        "subnetName | other | networkInterfaces[0]",
+        "acceleratedNetworking | false | networkInterfaces[0]"
+      })
+  void aHostSettingThatCannotWorkGetsAWarning(String field, String value, String remedy) {
+    Map.of(
+            "AzureMachine",
+            "spec.",
+            "AzureMachineTemplate",
+            "spec.template.spec.",
+            "AzureMachinePool",
+            "spec.template.")
+        .forEach(
+            (kind, path) -> {
+              ObjectNode plain = create(valid(kind)).object();
+              assertThat(create(plain).warnings()).isEmpty();
+              assertThat(create(with(plain, path + field, value)).warnings())
+                  .singleElement()
+                  .asString()
+                  .contains(path + field, remedy);
+            });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"None, /subscriptions/s/x, set identity", "UserAssigned, builder, /subscriptions/"})
+  void anIdentityThatCannotWorkGetsAWarning(String type, String id, String remedy) {
+    ObjectNode machine =
+        with(
+            with("AzureMachine", "spec.identity", type),
+            "spec.userAssignedIdentities",
+            "[{providerID: %s}]".formatted(id));
+
+    assertThat(create(machine).warnings()).singleElement().asString().contains(remedy);
+  }
+
+  @Test
+  void aServiceEndpointThatAzureLacksGetsAWarning() {
+    String subnets =
+        "[{name: s, role: cluster, serviceEndpoints: [{service: Storage, locations: [west_europe]}]}]";
+
+    assertThat(create(with("AzureCluster", "spec.networkSpec.subnets", subnets)).warnings())
+        .hasSize(2)
+        .allMatch(warning -> warning.contains("subnets[0].serviceEndpoints[0]"));
   }
 }

@@ -70,7 +70,7 @@ final class AzureBalancerRules {
     }
   }
 
-  private static JsonNode controlPlaneRanges(JsonNode network) {
+  static JsonNode controlPlaneRanges(JsonNode network) {
     return network
         .path("subnets")
         .valueStream()

@@ -2,10 +2,13 @@ package io.clusterapi.model.infrastructure.azure.descriptor;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.admission.Trees;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Sets upstream's default names, ranges and load balancers of a cluster on Azure. */
 final class AzureClusterDefaults {
@@ -39,8 +42,12 @@ final class AzureClusterDefaults {
     if (!mayExist) {
       AzureRanges.applyDefaults(spec);
     }
-    subnets(network, cluster);
-    apiServer(network, cluster);
+    JsonNode stored =
+        existing
+            .map(old -> Trees.at(old, path + ".networkSpec.subnets"))
+            .orElse(MissingNode.getInstance());
+    subnets(network, cluster, subnet -> !hasIpv6(subnet) && !(mayExist && isUsers(subnet, stored)));
+    apiServer(spec, network, cluster);
     // A NAT gateway is no way out for subnets with IPv6, so their nodes get a load balancer.
     if (!network.has("nodeOutboundLB")
         && hasIpv6Nodes(network)
@@ -66,9 +73,11 @@ final class AzureClusterDefaults {
     if (!(network.get("subnets") instanceof ArrayNode subnets)) {
       return;
     }
-    if (subnets.isEmpty()) {
-      subnets.addObject().put("role", "control-plane");
-      subnets.addObject().put("role", "node");
+    for (String role : List.of("control-plane", "node")) {
+      Set<String> fitting = Set.of(role, "cluster", "all");
+      if (subnets.valueStream().noneMatch(subnet -> fitting.contains(Trees.text(subnet, "role")))) {
+        subnets.addObject().put("role", role);
+      }
     }
     for (JsonNode element : subnets) {
       if (element instanceof ObjectNode subnet && !Trees.text(subnet, "role").equals("bastion")) {
@@ -80,7 +89,17 @@ final class AzureClusterDefaults {
     }
   }
 
-  private static void subnets(ObjectNode network, String cluster) {
+  /** An identifier marks an existing subnet. The provider also sets it, but after the gateway. */
+  private static boolean isUsers(JsonNode subnet, JsonNode stored) {
+    return stored
+        .valueStream()
+        .filter(old -> old.path("name").equals(subnet.path("name")))
+        .findFirst()
+        .map(old -> old.has("id") && !old.has("natGateway"))
+        .orElse(subnet.has("id"));
+  }
+
+  private static void subnets(ObjectNode network, String cluster, Predicate<JsonNode> getsGateway) {
     if (!(network.get("subnets") instanceof ArrayNode subnets)) {
       return;
     }
@@ -97,7 +116,7 @@ final class AzureClusterDefaults {
           nodes++;
           Trees.setDefault(subnet, "securityGroup.name", cluster + "-node-nsg");
           Trees.setDefault(subnet, "routeTable.name", cluster + "-node-routetable");
-          if (!hasIpv6(subnet)) {
+          if (getsGateway.test(subnet)) {
             Trees.setDefault(subnet, "natGateway.name", cluster + "-node-natgw-" + nodes);
           }
           String gateway = Trees.text(subnet, "natGateway.name");
@@ -144,7 +163,7 @@ final class AzureClusterDefaults {
     return network.path("subnets").valueStream().anyMatch(one -> isForNodes(one) && hasIpv6(one));
   }
 
-  private static void apiServer(ObjectNode network, String cluster) {
+  private static void apiServer(ObjectNode spec, ObjectNode network, String cluster) {
     ObjectNode balancer = Trees.objectAt(network, "apiServerLB");
     if (balancer == null) {
       return;
@@ -157,7 +176,7 @@ final class AzureClusterDefaults {
       ObjectNode frontend = balancer.putArray("frontendIPs").addObject();
       frontend.put("name", Trees.text(balancer, "name") + "-frontEnd");
       if (internal) {
-        frontend.put("privateIP", "10.0.0.100");
+        frontend.put("privateIP", AzureRanges.defaultPrivateAddress(spec));
       } else {
         frontend.putObject("publicIP").put("name", "pip-" + cluster + "-apiserver");
       }

@@ -71,20 +71,13 @@ final class AzureClusterSpecRules {
     if (subnets.isMissingNode()) {
       return;
     }
-    Set<String> roles = new HashSet<>();
     for (int i = 0; i < subnets.size(); i++) {
       JsonNode subnet = subnets.get(i);
       String at = path + "[" + i + "]";
-      roles.add(subnet.path("role").asText());
       name(subnet.path("name"), SUBNET, at + ".name", problems);
       ranges(subnet, at, problems);
+      AzureWarnings.ofSubnet(subnet, at, problems);
       rules(subnet.path("securityGroup").path("securityRules"), at, problems);
-    }
-    boolean both = roles.contains("cluster") || roles.contains("all");
-    for (String role : new String[] {"control-plane", "node"}) {
-      if (!both && !roles.contains(role)) {
-        problems.required(path, "one subnet must have the role " + role);
-      }
     }
   }
 
@@ -206,11 +199,11 @@ final class AzureClusterSpecRules {
         && new BigInteger(1, outer).xor(new BigInteger(1, inner)).bitLength() <= hostBits;
   }
 
-  private static int length(String range) {
+  static int length(String range) {
     return Integer.parseInt(range.substring(range.indexOf('/') + 1));
   }
 
-  private static byte[] bytes(String range) {
+  static byte[] bytes(String range) {
     try {
       // The range is valid, so this call looks nothing up.
       return InetAddress.getByName(range.substring(0, range.indexOf('/'))).getAddress();

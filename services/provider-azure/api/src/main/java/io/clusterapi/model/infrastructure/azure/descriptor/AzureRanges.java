@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.admission.Cidrs;
 import io.clusterapi.model.admission.Trees;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -17,6 +18,7 @@ public final class AzureRanges {
   private static final String VNET = "networkSpec.vnet";
   private static final String BASTION = "bastionSpec.azureBastion.subnet";
   private static final String USUAL_NETWORK = "10.0.0.0/8";
+  private static final String USUAL_ADDRESS = "10.0.0.100";
 
   private AzureRanges() {}
 
@@ -45,6 +47,24 @@ public final class AzureRanges {
   static void applyDefaults(JsonNode spec) {
     setDefault(Trees.at(spec, VNET), USUAL_NETWORK);
     completeSubnets(spec);
+  }
+
+  /**
+   * Upstream's address if the control plane's subnet has it, else that subnet's hundredth or last.
+   */
+  static String defaultPrivateAddress(JsonNode spec) {
+    JsonNode complete = spec.deepCopy();
+    completeSubnets(complete);
+    JsonNode ranges = AzureBalancerRules.controlPlaneRanges(complete.path("networkSpec"));
+    String range = ranges.path(0).asText();
+    if (!AzureClusterSpecRules.isOutside(USUAL_ADDRESS + "/32", ranges) || range.contains(":")) {
+      return USUAL_ADDRESS;
+    }
+    long size = 1L << (32 - AzureClusterSpecRules.length(range));
+    long first = new BigInteger(1, AzureClusterSpecRules.bytes(range)).longValue() & -size;
+    long address = first + Math.min(100, size - 2);
+    return "%s.%s.%s.%s"
+        .formatted(address >> 24, (address >> 16) & 255, (address >> 8) & 255, address & 255);
   }
 
   /** A write that leaves a range out keeps the stored range. */
