@@ -11,11 +11,13 @@ import io.clusterapi.model.infrastructure.azure.AzureCluster;
 import io.clusterapi.model.infrastructure.azure.AzureMachine;
 import io.clusterapi.model.infrastructure.azure.AzureMachineSpec;
 import io.clusterapi.model.infrastructure.azure.AzureMachineTemplate;
+import io.clusterapi.provider.lifecycle.HostPlacement;
 import io.clusterapi.provider.lifecycle.InfraClusterController;
 import io.clusterapi.provider.lifecycle.InfraMachineController;
 import io.clusterapi.provider.lifecycle.InfraPoolController;
 import io.clusterapi.provider.lifecycle.InfraPublishing.HostDetails;
 import io.clusterapi.provider.lifecycle.MachineCloning;
+import io.clusterapi.provider.lifecycle.Marks;
 import io.clusterapi.provider.service.ProviderService;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -67,9 +69,24 @@ public class AzureService
   protected HostDetails details(AzureMachine machine) {
     AzureMachineSpec spec = machine.getSpec();
     return new HostDetails(
-        spec == null ? null : spec.failureDomain,
+        spec == null ? null : zone(machine),
         spec != null && spec.spotVMOptions != null,
         machine.getStatus() == null ? null : machine.getStatus().vmState,
         Map.of());
+  }
+
+  /** The Machine's failure domain has placed the host, also if the template names another. */
+  private static String zone(AzureMachine machine) {
+    String declared = machine.getSpec().failureDomain;
+    boolean misplaced =
+        machine.getStatus() != null
+            && machine.getStatus().conditions != null
+            && machine.getStatus().conditions.stream()
+                .anyMatch(condition -> HostPlacement.CONDITION.equals(condition.type));
+    return declared == null || misplaced
+        ? declared
+        : Marks.annotation(machine, Marks.FAILURE_DOMAIN)
+            .filter(zone -> !zone.isEmpty())
+            .orElse(declared);
   }
 }

@@ -45,6 +45,7 @@ import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Azure for the contract suite. */
@@ -222,6 +223,36 @@ class AzureFixture implements PoolFixture {
   @Override
   public Optional<List<HasMetadata>> overFailureDomains() {
     return Optional.of(declared());
+  }
+
+  @Override
+  public Optional<Zones> zones() {
+    List<HasMetadata> pinned = declared();
+    ((AzureMachineTemplate) pinned.get(2)).getSpec().template.spec.failureDomain = "2";
+    return Optional.of(
+        new Zones(
+            (run, machine) ->
+                AzureCalls.get(
+                        calls,
+                        ACCOUNT,
+                        ArmType.MACHINE,
+                        ArmType.MACHINE.id(SUBSCRIPTION, NAME, machine))
+                    .at("/zones/0")
+                    .asText(),
+            Map.of("a template with a zone", pinned)));
+  }
+
+  @Override
+  public Map<String, List<HasMetadata>> furtherFiles() {
+    String fields =
+        """
+        "controlPlaneEndpoint":{"host":"api.example","port":443},
+        "networkSpec":{"vnet":{"name":"named","id":"named"},"apiServerLB":{"id":"front"},
+         "subnets":[{"name":"all","role":"cluster","id":"all","securityGroup":{"id":"rules"},
+          "routeTable":{"id":"routes"},"natGateway":{"name":"out","id":"out"}}]}
+        """;
+    return Map.of(
+        "identifiers, an endpoint and open ranges", AzureNetworksFixture.objects(NAME, fields));
   }
 
   @Override

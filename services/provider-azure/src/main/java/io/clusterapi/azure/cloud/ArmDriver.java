@@ -115,11 +115,7 @@ abstract class ArmDriver implements PartDriver {
               if (attempt.request().verb() == Verb.DELETE) {
                 return Optional.empty();
               }
-              throw AzureFailures.exception(
-                  Category.INVALID,
-                  "",
-                  "%s exists and does not belong to this object: delete it or choose another name"
-                      .formatted(id));
+              throw AzureFailures.taken(id, found);
             });
   }
 

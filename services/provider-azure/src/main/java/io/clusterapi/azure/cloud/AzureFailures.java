@@ -1,5 +1,7 @@
 package io.clusterapi.azure.cloud;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.azure.planning.AzureTags;
 import io.clusterapi.failure.PlainWords;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.provider.driver.CloudException;
@@ -9,16 +11,12 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.regex.Pattern;
 
 /** Classifies the errors of Azure. */
 final class AzureFailures {
-  private static final Set<String> QUOTA =
-      Set.of(
-          "QuotaExceeded",
-          "ResourceQuotaExceeded",
-          "PublicIPCountLimitReached",
-          "RoleAssignmentLimitExceeded",
-          "SubscriptionQuotaExceeded");
+  private static final Pattern QUOTA =
+      Pattern.compile("(?i).*(CountLimitReached|QuotaExceeded)|RoleAssignmentLimitExceeded");
   private static final Set<String> NO_CAPACITY =
       Set.of(
           "AllocationFailed",
@@ -133,7 +131,8 @@ final class AzureFailures {
       return Category.NOT_FOUND;
     }
     // Azure refuses a full quota of cores with the general code OperationNotAllowed.
-    if (QUOTA.contains(code) || (message != null && message.contains("exceeding approved"))) {
+    if (QUOTA.matcher(code).matches()
+        || (message != null && message.contains("exceeding approved"))) {
       return Category.QUOTA;
     }
     if (NO_CAPACITY.contains(code)) {
@@ -172,5 +171,21 @@ final class AzureFailures {
 
   static CloudException exception(Category category, String code, String message) {
     return new CloudException(new CloudFailure(category, code, message, Optional.empty()), null);
+  }
+
+  /**
+   * The failure of a resource whose name is in use. Most names cannot change in a stored object.
+   */
+  static CloudException taken(String id, JsonNode found) {
+    String cluster = AzureTags.clusterOf(found);
+    String owner =
+        cluster.isEmpty()
+            ? "If nobody needs it, delete it. Otherwise"
+            : "It was made for a cluster named %s. While that cluster needs it,".formatted(cluster);
+    return exception(
+        Category.INVALID,
+        "",
+        "%s exists and does not belong to this object. %s create this object again with another name for the resource"
+            .formatted(id, owner));
   }
 }

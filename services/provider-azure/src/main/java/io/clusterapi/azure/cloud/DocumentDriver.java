@@ -49,6 +49,12 @@ class DocumentDriver extends ArmDriver {
     if (type == ArmType.INTERFACE) {
       accelerate(document, attempt.inputAttribute(PartKeys.KEY_SIZE, PartKeys.ACCELERATED));
     }
+    String faultDomains = attempt.inputAttribute(PartKeys.KEY_SIZE, PartKeys.FAULT_DOMAINS);
+    if (type == ArmType.AVAILABILITY_SET && !faultDomains.isEmpty()) {
+      document
+          .withObjectProperty("properties")
+          .put("platformFaultDomainCount", Integer.parseInt(faultDomains));
+    }
     return Uni.createFrom().item(document);
   }
 
@@ -172,6 +178,13 @@ class DocumentDriver extends ArmDriver {
         for (JsonNode configuration : properties.path("ipConfigurations")) {
           if (configuration.at("/properties/privateIPAddressVersion").asText().equals("IPv6")) {
             put(attributes, "privateIpv6", configuration.at("/properties/privateIPAddress"));
+          }
+        }
+      }
+      case LOAD_BALANCER -> {
+        for (JsonNode rule : properties.path("loadBalancingRules")) {
+          if (rule.path("name").asText().equalsIgnoreCase(PartKeys.API_RULE)) {
+            attributes.put(PartKeys.listensAt(rule.at("/properties/frontendPort").asInt()), "true");
           }
         }
       }

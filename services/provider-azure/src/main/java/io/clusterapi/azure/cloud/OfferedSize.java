@@ -93,7 +93,7 @@ record OfferedSize(
     return value.isEmpty() ? 0 : Double.parseDouble(value);
   }
 
-  private static String value(JsonNode holder, String capability) {
+  static String value(JsonNode holder, String capability) {
     for (JsonNode one : holder.path("capabilities")) {
       if (one.path("name").asText().equals(capability)) {
         return one.path("value").asText();

@@ -30,8 +30,9 @@ final class Offers {
    *
    * @param zones zones in which it may use any size at all
    * @param sizes the sizes by their names in lower case
+   * @param faultDomains the most that an availability set may have; empty if Azure does not say
    */
-  record Offer(Set<String> zones, Map<String, OfferedSize> sizes) {}
+  record Offer(Set<String> zones, Map<String, OfferedSize> sizes, String faultDomains) {}
 
   private record Region(Account account, String location) {}
 
@@ -95,13 +96,16 @@ final class Offers {
   private static Offer read(List<ObjectNode> all, String location) {
     Set<String> zones = new TreeSet<>();
     Map<String, OfferedSize> sizes = new HashMap<>();
+    String faultDomains = "";
     for (ObjectNode one : all) {
       if (one.path("resourceType").asText().equals("virtualMachines")) {
         OfferedSize size = OfferedSize.read(one, location);
         zones.addAll(size.zones());
         sizes.put(one.path("name").asText().toLowerCase(Locale.ROOT), size);
+      } else if (one.path("name").asText().equals("Aligned")) {
+        faultDomains = OfferedSize.value(one, "MaximumPlatformFaultDomainCount");
       }
     }
-    return new Offer(zones, sizes);
+    return new Offer(zones, sizes, faultDomains);
   }
 }

@@ -73,11 +73,7 @@ final class ScaleSetDriver implements PartDriver {
 
   private static void requireOwned(ObjectNode found, PartTry attempt, String id) {
     if (!isOwned(found, attempt.owner().mark())) {
-      throw AzureFailures.exception(
-          Category.INVALID,
-          "",
-          "%s exists and does not belong to this object: delete it or choose another name"
-              .formatted(id));
+      throw AzureFailures.taken(id, found);
     }
   }
 

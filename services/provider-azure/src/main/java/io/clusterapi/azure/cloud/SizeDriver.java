@@ -8,6 +8,7 @@ import io.clusterapi.provider.driver.LookedUpDriver;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.part.PartOutcome;
 import io.smallrye.mutiny.Uni;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -31,44 +32,64 @@ final class SizeDriver extends LookedUpDriver {
   @Override
   public Uni<Optional<String>> find(PartTry attempt) {
     Params.Size wanted = attempt.parameters(Params.Size.class);
-    return size(attempt)
+    return offers
+        .of(attempt.account(), wanted.location())
         .map(
-            size -> {
+            offer -> {
+              OfferedSize size = size(offer, wanted);
+              checkZone(offer, wanted);
               check(size, wanted);
               return Optional.of(wanted.size());
             });
   }
 
-  private Uni<OfferedSize> size(PartTry attempt) {
+  private static OfferedSize size(Offers.Offer offer, Params.Size wanted) {
+    return Optional.ofNullable(offer.sizes().get(wanted.size().toLowerCase(Locale.ROOT)))
+        .orElseThrow(
+            () ->
+                refused(
+                    wanted,
+                    "the region %s does not offer it: choose another size"
+                        .formatted(wanted.location())));
+  }
+
+  @Override
+  public Uni<PartOutcome> configure(PartTry attempt, String id) {
     Params.Size wanted = attempt.parameters(Params.Size.class);
     return offers
         .of(attempt.account(), wanted.location())
         .map(
             offer ->
-                Optional.ofNullable(offer.sizes().get(wanted.size().toLowerCase(Locale.ROOT)))
-                    .orElseThrow(
-                        () ->
-                            refused(
-                                wanted,
-                                "the region %s does not offer it".formatted(wanted.location()))));
-  }
-
-  @Override
-  public Uni<PartOutcome> configure(PartTry attempt, String id) {
-    return size(attempt)
-        .map(
-            size ->
                 PartOutcome.ready(
                     id,
                     Map.of(
                         PartKeys.ACCELERATED,
-                        Boolean.toString(size.can(Capability.ACCELERATED_NETWORKING, "")))));
+                        Boolean.toString(
+                            size(offer, wanted).can(Capability.ACCELERATED_NETWORKING, "")),
+                        PartKeys.FAULT_DOMAINS,
+                        offer.faultDomains())));
+  }
+
+  /** Another size would not help here. */
+  private static void checkZone(Offers.Offer offer, Params.Size wanted) {
+    if (!wanted.zone().isEmpty() && !offer.zones().contains(wanted.zone())) {
+      String remedy =
+          offer.zones().isEmpty()
+              ? "leave the failure domain out"
+              : "choose one of the zones " + String.join(", ", offer.zones());
+      throw AzureFailures.exception(
+          Category.NO_CAPACITY,
+          "NotAvailableForSubscription",
+          "%1$s in failure domain %2$s: %3$s offers the subscription no zone %2$s: %4$s"
+              .formatted(wanted.describe(), wanted.zone(), wanted.location(), remedy));
+    }
   }
 
   private static void check(OfferedSize size, Params.Size wanted) {
     least(size.cpus(), LEAST_CPUS, "processors", wanted);
     least(size.memoryGb(), LEAST_MEMORY_GB, "GB of memory", wanted);
     allowed(size, wanted);
+    List<String> ultraZones = size.ultraZones().stream().filter(size.zones()::contains).toList();
     wanted
         .needs()
         .forEach(
@@ -81,16 +102,19 @@ final class SizeDriver extends LookedUpDriver {
                             capability.words(),
                             wanted.zone().isEmpty() ? "" : " in zone " + wanted.zone(),
                             field,
-                            size.ultraZones().isEmpty() || capability != Capability.ULTRA_DISKS
+                            ultraZones.isEmpty() || capability != Capability.ULTRA_DISKS
                                 ? ""
-                                : " or one of the zones " + String.join(", ", size.ultraZones())));
+                                : " or one of the zones " + String.join(", ", ultraZones)));
               }
             });
   }
 
   private static void least(double found, double least, String what, Params.Size wanted) {
     if (found > 0 && found < least) {
-      throw refused(wanted, "it has %.1f %s, Kubernetes needs %.0f".formatted(found, what, least));
+      throw refused(
+          wanted,
+          "it has %.1f %s, Kubernetes needs %.0f: choose a larger size"
+              .formatted(found, what, least));
     }
   }
 

@@ -12,6 +12,7 @@ import io.clusterapi.model.infrastructure.azure.AzureMachine;
 import io.clusterapi.model.infrastructure.azure.AzureMachineStatus;
 import io.clusterapi.model.infrastructure.azure.AzureMachineTemplate;
 import io.clusterapi.provider.boot.BootWatch;
+import io.clusterapi.provider.lifecycle.HostRequest;
 import io.clusterapi.provider.lifecycle.InfraClusterController.Refusal;
 import io.clusterapi.provider.lifecycle.InfraMachineController;
 import io.clusterapi.provider.lifecycle.V1Beta1Conditions;
@@ -99,6 +100,7 @@ public final class AzureMachineController
         .filter(part -> part.id() != null)
         .ifPresent(part -> observations(object, context, plan.parts(), part));
     running(object, conditions, plan, machine);
+    placement(conditions, context.request(), machine);
     part(conditions, AzureConditions.INTERFACES, plan.parts().part(PartKeys.nic(0)));
     part(conditions, AzureConditions.NAT_RULES, plan.parts().part(PartKeys.KEY_SSH_RULE));
     part(
@@ -111,6 +113,16 @@ public final class AzureMachineController
         plan.parts().ofKind(ArmType.ROLE_ASSIGNMENT.part()).filter(PartState::exists).findFirst());
     status.conditions =
         conditions.reportBoot(plan.parts()).summarize(AzureConditions.OF_MACHINES).list();
+  }
+
+  private static void placement(
+      V1Beta1Conditions conditions, HostRequest request, Optional<PartState> machine) {
+    conditions.reportPlacement(
+        request,
+        machine
+            .filter(part -> part.id() != null)
+            .map(part -> part.attributes().getOrDefault("zone", part.ready() ? "no zone" : ""))
+            .orElse(""));
   }
 
   private static void part(
@@ -153,12 +165,10 @@ public final class AzureMachineController
   private static List<MachineAddress> addresses(String name, Parts parts) {
     List<MachineAddress> addresses = new ArrayList<>();
     address(addresses, "InternalDNS", name);
-    parts
-        .part(PartKeys.nic(0))
-        .ifPresent(part -> address(addresses, "InternalIP", part.attribute("privateIp")));
-    parts
-        .part(PartKeys.nic(0))
-        .ifPresent(part -> address(addresses, "InternalIP", part.attribute("privateIpv6")));
+    for (PartState nic : parts.ofKind(ArmType.INTERFACE.part()).toList()) {
+      address(addresses, "InternalIP", nic.attribute("privateIp"));
+      address(addresses, "InternalIP", nic.attribute("privateIpv6"));
+    }
     parts
         .part(PartKeys.KEY_ADDRESS)
         .ifPresent(part -> address(addresses, "ExternalIP", part.attribute("address")));

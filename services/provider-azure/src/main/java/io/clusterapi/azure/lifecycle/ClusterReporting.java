@@ -131,26 +131,40 @@ final class ClusterReporting {
     parts
         .ready(PartKeys.KEY_NETWORK)
         .filter(part -> network.vnet != null)
-        .ifPresent(part -> network.vnet.id = part.id());
-    parts.ready(PartKeys.KEY_API_BALANCER).ifPresent(part -> network.apiServerLB.id = part.id());
+        .ifPresent(part -> network.vnet.id = identifier(network.vnet.id, part));
+    parts
+        .ready(PartKeys.KEY_API_BALANCER)
+        .ifPresent(part -> network.apiServerLB.id = identifier(network.apiServerLB.id, part));
     for (SubnetSpec subnet : network.subnets) {
-      parts.ready(PartKeys.subnet(subnet.name)).ifPresent(part -> subnet.id = part.id());
+      parts
+          .ready(PartKeys.subnet(subnet.name))
+          .ifPresent(part -> subnet.id = identifier(subnet.id, part));
       if (subnet.securityGroup != null && subnet.securityGroup.name != null) {
         parts
             .ready(PartKeys.securityGroup(subnet.securityGroup.name))
-            .ifPresent(part -> subnet.securityGroup.id = part.id());
+            .ifPresent(part -> subnet.securityGroup.id = identifier(subnet.securityGroup.id, part));
       }
       if (subnet.routeTable != null && subnet.routeTable.name != null) {
         parts
             .ready(PartKeys.routeTable(subnet.routeTable.name))
-            .ifPresent(part -> subnet.routeTable.id = part.id());
+            .ifPresent(part -> subnet.routeTable.id = identifier(subnet.routeTable.id, part));
       }
       if (subnet.natGateway != null && subnet.natGateway.name != null) {
         parts
             .ready(PartKeys.nat(subnet.natGateway.name))
-            .ifPresent(part -> subnet.natGateway.id = part.id());
+            .ifPresent(part -> subnet.natGateway.id = identifier(subnet.natGateway.id, part));
       }
     }
+  }
+
+  /** The user's value stays. Only the identifier of a sibling follows, as after a new name. */
+  private static String identifier(String stored, PartState part) {
+    String siblings = part.id().substring(0, part.id().lastIndexOf('/') + 1);
+    boolean follows =
+        stored == null
+            || stored.isEmpty()
+            || (stored.startsWith(siblings) && !stored.equalsIgnoreCase(part.id()));
+    return follows ? part.id() : stored;
   }
 
   private void failureDomains() {
@@ -161,15 +175,10 @@ final class ClusterReporting {
         || new Place(object).isInEdgeZone()) {
       return;
     }
-    Map<String, AzureClusterSpec.FailureDomainSpec> declared = object.getSpec().failureDomains;
     Map<String, AzureClusterSpec.FailureDomainSpec> domains = new TreeMap<>();
     for (String zone : zones.get().attribute("zones").split(",")) {
       AzureClusterSpec.FailureDomainSpec domain = new AzureClusterSpec.FailureDomainSpec();
-      domain.controlPlane =
-          declared == null
-              || declared.isEmpty()
-              || (declared.containsKey(zone)
-                  && !Boolean.FALSE.equals(declared.get(zone).controlPlane));
+      domain.controlPlane = new Place(object).takesControlPlane(zone);
       domains.put(zone, domain);
     }
     status.failureDomains = domains;

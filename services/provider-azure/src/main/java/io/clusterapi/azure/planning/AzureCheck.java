@@ -97,18 +97,12 @@ public final class AzureCheck implements CheckRules {
   @Override
   public List<String> controlPlaneDomains(Sketch cluster, ClusterSnapshot snapshot) {
     AzureCluster object = (AzureCluster) cluster.site().object();
-    var declared = object.getSpec().failureDomains;
     return cluster
         .parts()
         .ofKind(PartKeys.ZONES)
         .flatMap(part -> Stream.of(part.attribute("zones").split(",")))
         .filter(zone -> !zone.isEmpty() && !new Place(object).isInEdgeZone())
-        .filter(
-            zone ->
-                declared == null
-                    || declared.isEmpty()
-                    || (declared.containsKey(zone)
-                        && Boolean.TRUE.equals(declared.get(zone).controlPlane)))
+        .filter(new Place(object)::takesControlPlane)
         .toList();
   }
 

@@ -7,6 +7,7 @@ import io.clusterapi.model.infrastructure.azure.NetworkSpec.FrontendIP;
 import io.clusterapi.model.infrastructure.azure.NetworkSpec.LoadBalancerSpec;
 import io.clusterapi.model.infrastructure.azure.NetworkSpec.PublicIPSpec;
 import io.clusterapi.provider.part.PartSpec;
+import io.clusterapi.provider.part.Parts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -19,11 +20,27 @@ final class Balancers {
   private final Place place;
   private final ClusterResources resources;
   private final int apiPort;
+  private final int frontendPort;
 
-  Balancers(Place place, ClusterResources resources, int apiPort) {
+  Balancers(Place place, ClusterResources resources, int apiPort, Parts known) {
     this.place = place;
     this.resources = resources;
     this.apiPort = apiPort;
+    this.frontendPort =
+        place.endpointPort().filter(port -> mayListenAt(port, place, known)).orElse(apiPort);
+  }
+
+  /**
+   * Released builds listened at the API server's own port. A proxy may rely on that, so it stays.
+   */
+  private static boolean mayListenAt(int port, Place place, Parts known) {
+    var further = place.network().additionalAPIServerLBPorts;
+    return (further == null || further.stream().noneMatch(more -> more.port == port))
+        && known
+            .part(PartKeys.KEY_API_BALANCER)
+            .filter(part -> part.id() != null)
+            .map(part -> !part.attribute(PartKeys.listensAt(port)).isEmpty())
+            .orElse(true);
   }
 
   /** The names in one load balancer. */
@@ -164,12 +181,13 @@ final class Balancers {
   /** One frontend, a rule for each port, and the probe of the API server. */
   private ObjectNode api(Names names, ObjectNode frontend) {
     String frontendName = frontend.path("name").asText();
-    ArrayNode rules = Json.array(rule(names, frontendName, "LBRuleHTTPS", apiPort));
+    ArrayNode rules =
+        Json.array(rule(names, frontendName, PartKeys.API_RULE, frontendPort, apiPort));
     if (place.network().additionalAPIServerLBPorts != null) {
       place
           .network()
           .additionalAPIServerLBPorts
-          .forEach(more -> rules.add(rule(names, frontendName, more.name, more.port)));
+          .forEach(more -> rules.add(rule(names, frontendName, more.name, more.port, more.port)));
     }
     ObjectNode probe =
         Json.object(
@@ -192,7 +210,8 @@ final class Balancers {
         "loadBalancingRules", rules);
   }
 
-  private static ObjectNode rule(Names names, String frontend, String name, int port) {
+  private static ObjectNode rule(
+      Names names, String frontend, String name, int port, int backendPort) {
     return Json.named(
         name,
         Json.object(
@@ -201,7 +220,7 @@ final class Balancers {
             "frontendPort",
             port,
             "backendPort",
-            port,
+            backendPort,
             "idleTimeoutInMinutes",
             names.idleMinutes(),
             "enableFloatingIP",

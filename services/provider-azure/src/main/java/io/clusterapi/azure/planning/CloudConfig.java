@@ -7,6 +7,7 @@ import io.clusterapi.model.infrastructure.azure.AzureClusterIdentity;
 import io.clusterapi.model.infrastructure.azure.AzureMachineSpec;
 import io.clusterapi.model.infrastructure.azure.NetworkSpec.SubnetSpec;
 import io.clusterapi.provider.part.Parts;
+import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.Optional;
 
 /**
@@ -104,7 +105,7 @@ public final class CloudConfig {
       return;
     }
     if (overrides.backOffs != null) {
-      config.setAll((ObjectNode) Mapper.valueToTree(overrides.backOffs));
+      config.setAll(withNumbers(overrides.backOffs));
     }
     if (overrides.rateLimits != null) {
       overrides.rateLimits.forEach(
@@ -113,11 +114,24 @@ public final class CloudConfig {
               return;
             }
             if (limit.name.equals("defaultRateLimit")) {
-              config.setAll((ObjectNode) Mapper.valueToTree(limit.config));
+              config.setAll(withNumbers(limit.config));
             } else {
-              config.set(limit.name, Mapper.valueToTree(limit.config));
+              config.set(limit.name, withNumbers(limit.config));
             }
           });
     }
+  }
+
+  /** A quantity is a text in JSON, but the cloud provider reads only numbers. */
+  private static ObjectNode withNumbers(Object settings) {
+    ObjectNode tree = Mapper.valueToTree(settings);
+    for (var field : tree.properties()) {
+      if (field.getValue().isTextual()) {
+        field.setValue(
+            tree.numberNode(
+                new Quantity(field.getValue().asText()).getNumericalAmount().doubleValue()));
+      }
+    }
+    return tree;
   }
 }

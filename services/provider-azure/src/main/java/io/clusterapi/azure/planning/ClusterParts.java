@@ -97,7 +97,8 @@ public final class ClusterParts {
       specs.add(subnet(subnet, own.get()));
     }
     place.bastion().ifPresent(bastion -> specs.addAll(bastion(bastion, own.get())));
-    specs.addAll(new Balancers(place, resources, apiPort).parts(object.getMetadata().getName()));
+    specs.addAll(
+        new Balancers(place, resources, apiPort, known).parts(object.getMetadata().getName()));
     specs.addAll(new Peerings(place, resources).parts(own.get()));
     specs.addAll(new PrivateDns(place, resources, cluster).parts(object.getMetadata().getUid()));
     return DesiredParts.all(specs);

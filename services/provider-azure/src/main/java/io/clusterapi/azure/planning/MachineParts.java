@@ -64,7 +64,13 @@ public final class MachineParts {
   public DesiredParts desired() {
     List<PartSpec> specs = new ArrayList<>();
     boolean made = known.part(KEY_MACHINE).map(part -> part.id() != null).orElse(false);
-    Optional<String> set = availabilitySet();
+    // A machine with a zone gets no set, unless a released build has put it into one.
+    Optional<String> set =
+        availabilitySet()
+            .filter(
+                any ->
+                    zone().isEmpty()
+                        || known.part(KEY_MACHINE).filter(PartState::exists).isPresent());
     String zone = set.isPresent() ? "" : zone();
     if (!made) {
       specs.add(size(zone));
@@ -86,7 +92,7 @@ public final class MachineParts {
     }
     set.ifPresent(
         setName -> {
-          specs.add(availabilitySet(setName));
+          specs.add(made ? availabilitySet(setName) : availabilitySet(setName).after(KEY_SIZE));
           nicKeys.add(KEY_AVAILABILITY_SET);
         });
     for (PartSpec disk : inheritedDisks()) {
@@ -185,7 +191,7 @@ public final class MachineParts {
     String subnet =
         wanted.subnetName != null && !wanted.subnetName.isEmpty()
             ? wanted.subnetName
-            : place.subnet(request.controlPlane()).map(one -> one.name).orElse("");
+            : defaultSubnet(index);
     List<String> needs = new ArrayList<>();
     ArrayNode configurations = Json.array();
     int addresses = wanted.privateIPConfigs == null ? 1 : wanted.privateIPConfigs;
@@ -232,6 +238,22 @@ public final class MachineParts {
             nicName(index),
             Json.object("location", place.location(), "properties", properties))
         .dependsOn(needs.toArray(String[]::new));
+  }
+
+  /** An interface stays in its subnet when the cluster lists another subnet first. */
+  private String defaultSubnet(int index) {
+    String applied =
+        known
+            .part(PartKeys.nic(index))
+            .filter(part -> part.id() != null)
+            .map(PartState::parameters)
+            .orElse("");
+    return place.subnets().stream()
+        .filter(subnet -> applied.contains('"' + place.subnetId(subnet.name) + '"'))
+        .findFirst()
+        .or(() -> place.subnet(request.controlPlane()))
+        .map(subnet -> subnet.name)
+        .orElse("");
   }
 
   private List<String> pools(String subnet) {

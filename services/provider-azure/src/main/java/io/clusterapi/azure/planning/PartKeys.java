@@ -17,6 +17,12 @@ public final class PartKeys {
   /** Attribute of a network or a subnet: its address ranges, with commas between them. */
   public static final String RANGES = "ranges";
 
+  /** Attribute of a size: the most fault domains of an availability set in its region. */
+  public static final String FAULT_DOMAINS = "faultDomains";
+
+  /** Name of a load balancer's rule for the API server. */
+  public static final String API_RULE = "LBRuleHTTPS";
+
   public static final String KEY_ZONES = "zones";
   public static final String KEY_GROUP = "resource-group";
   public static final String KEY_NETWORK = "virtual-network";
@@ -71,5 +77,10 @@ public final class PartKeys {
 
   public static String peering(String name) {
     return "peering-" + name;
+  }
+
+  /** Attribute of a load balancer whose {@link #API_RULE} has had this port. A drift leaves it. */
+  public static String listensAt(int port) {
+    return "listensAt" + port;
   }
 }

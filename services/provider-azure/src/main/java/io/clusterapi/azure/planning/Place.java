@@ -211,6 +211,23 @@ public final class Place {
     return API_RECORD + "." + privateZone(clusterName);
   }
 
+  Optional<Integer> endpointPort() {
+    return Optional.ofNullable(spec.controlPlaneEndpoint)
+        .map(endpoint -> endpoint.port)
+        .filter(port -> port > 0);
+  }
+
+  /** The control plane takes the zones that the user chooses, or else all but the excluded ones. */
+  public boolean takesControlPlane(String zone) {
+    var declared = spec.failureDomains;
+    if (declared == null) {
+      return true;
+    }
+    return declared.containsKey(zone)
+        ? !Boolean.FALSE.equals(declared.get(zone).controlPlane)
+        : declared.values().stream().allMatch(domain -> Boolean.FALSE.equals(domain.controlPlane));
+  }
+
   public boolean isInEdgeZone() {
     return spec.extendedLocation != null;
   }

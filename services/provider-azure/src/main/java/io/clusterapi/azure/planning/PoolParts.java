@@ -95,10 +95,15 @@ public final class PoolParts {
 
   /** The scale set does not depend on the size's check, or a wrong size would stop releases. */
   public DesiredParts desired(Parts known) {
-    PartSpec size = size();
+    PartSpec size = size(zones().stream().findFirst().orElse(""));
     ScaleSet.Model model = known.ready(size.key()).map(this::model).orElse(null);
-    if (model == null && known.part(ScaleSet.KEY).filter(PartState::exists).isEmpty()) {
-      return DesiredParts.all(List.of(size));
+    // A zone that loses the size later must not stop the other zones.
+    if (known.part(ScaleSet.KEY).filter(PartState::exists).isEmpty()) {
+      List<PartSpec> checks =
+          zones().isEmpty() ? List.of(size) : zones().stream().map(this::size).toList();
+      if (checks.stream().anyMatch(check -> known.ready(check.key()).isEmpty())) {
+        return DesiredParts.all(checks);
+      }
     }
     String id = place.id(ArmType.SCALE_SET, name);
     // Only members of this scale set: a user can write any providerID into a Machine.
@@ -146,16 +151,11 @@ public final class PoolParts {
     return request.getFailureDomains().stream().distinct().sorted().toList();
   }
 
-  private PartSpec size() {
+  private PartSpec size(String zone) {
     Map<Capability, String> needs = Capability.neededBy(machine);
     needs.replaceAll((need, field) -> field.replace("spec.", "spec.template."));
     Params.Size wanted =
-        new Params.Size(
-            place.location(),
-            machine.vmSize,
-            zones().stream().findFirst().orElse(""),
-            needs,
-            "spec.template.vmSize");
+        new Params.Size(place.location(), machine.vmSize, zone, needs, "spec.template.vmSize");
     String key = PartKeys.KEY_SIZE + "-" + ChildNames.suffix(6, text(wanted));
     return PartSpec.of(key, PartKeys.SIZE, wanted).lookedUp();
   }
