@@ -35,6 +35,11 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
 
   protected abstract String finalizer();
 
+  /** Why the cluster's account may make no call at all, not even to delete; empty if it may. */
+  protected Optional<String> denial(C cluster, ClusterSnapshot snapshot) {
+    return Optional.empty();
+  }
+
   /** The kind of machine that keeps the network alive. */
   protected abstract Class<? extends HasMetadata> machineType();
 
@@ -228,6 +233,11 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
       Marks.removeFinalizer(object, finalizer());
       plan.because(
           Note.of(LifecycleReason.FinalizerRemoved, "Another program manages its cloud resources"));
+      return plan.build();
+    }
+    Optional<String> denial = denial(object, snapshot);
+    if (denial.isPresent()) {
+      reportRemoval(object, denial.get(), snapshot);
       return plan.build();
     }
     Optional<Parts> remembered = snapshot.memory(object, Parts.class);

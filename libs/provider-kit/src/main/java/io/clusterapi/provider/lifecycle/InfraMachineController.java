@@ -70,6 +70,11 @@ public abstract class InfraMachineController<
 
   protected abstract String finalizer();
 
+  /** Why the cluster's account may make no call at all, not even to delete; empty if it may. */
+  protected Optional<String> denial(C cluster, ClusterSnapshot snapshot) {
+    return Optional.empty();
+  }
+
   protected abstract Class<C> clusterType();
 
   protected abstract Account account(M object, C cluster);
@@ -270,6 +275,14 @@ public abstract class InfraMachineController<
       Parts remembered,
       ClusterSnapshot snapshot,
       ResourcePlan.Builder<M> plan) {
+    Optional<String> denial = denial(cluster, snapshot);
+    if (denial.isPresent()) {
+      // A running host stays ready, so that nothing replaces it.
+      if (!InfraContract.isMachineProvisioned(object)) {
+        reportWaiting(object, NOT_PERMITTED, denial.get(), snapshot);
+      }
+      return plan.build();
+    }
     if (!Marks.hasFinalizer(object, finalizer())) {
       Marks.addFinalizer(object, finalizer());
       plan.because(
@@ -323,6 +336,11 @@ public abstract class InfraMachineController<
       return plan.build();
     }
     if (infrastructure.isPresent() && remembered.removable()) {
+      Optional<String> denial = denial(infrastructure.get(), snapshot);
+      if (denial.isPresent()) {
+        reportWaiting(object, NOT_PERMITTED, denial.get(), snapshot);
+        return plan.build();
+      }
       RevisedRemovals revised =
           RevisedRemovals.of(
               remembered,

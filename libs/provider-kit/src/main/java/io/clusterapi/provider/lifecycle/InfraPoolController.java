@@ -75,6 +75,11 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
 
   protected abstract String finalizer();
 
+  /** Why the cluster's account may make no call at all, not even to delete; empty if it may. */
+  protected Optional<String> denial(C cluster, ClusterSnapshot snapshot) {
+    return Optional.empty();
+  }
+
   protected abstract Class<C> clusterType();
 
   protected abstract Account account(C cluster, ClusterSnapshot snapshot);
@@ -232,6 +237,13 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
       return;
     }
     if (cluster.isPresent() && scope.memory().removable()) {
+      Optional<String> denial = denial(cluster.get(), scope.snapshot());
+      if (denial.isPresent()) {
+        show(
+            scope,
+            Optional.of(new Obstacle(InfraMachineController.NOT_PERMITTED, denial.get(), true)));
+        return;
+      }
       PartPlan plan = graph(scope, cluster.get()).remove();
       carryOut(plan, scope);
       if (!plan.parts().empty()) {

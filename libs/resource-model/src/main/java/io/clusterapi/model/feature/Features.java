@@ -32,6 +32,10 @@ public record Features(List<Feature> all) {
   /** Release 0.3 takes a Machine that is being updated for available, and never ends its update. */
   public static final Feature IN_PLACE_UPDATES = Feature.metadata(2, "updates in place");
 
+  /** Release 0.5 refuses such a cluster, and deletes it with the identity of its own namespace. */
+  public static final Feature LENT_IDENTITIES =
+      Feature.metadata(4, "an AzureClusterIdentity of another namespace");
+
   /** Release 0.4 runs an order that is held. */
   public static final Feature HELD_ORDERS = Feature.metadata(3, "the hold of imported orders");
 
@@ -121,6 +125,7 @@ public record Features(List<Feature> all) {
               Feature.value(
                   2, "AzureMachineTemplate", "spec.template.spec.identity", "SystemAssigned"),
               Feature.value(2, "AzureMachinePool", "spec.identity", "SystemAssigned"),
+              LENT_IDENTITIES,
               Feature.field(2, "AzureMachinePool", "spec.systemAssignedIdentityRole"),
               Feature.field(2, "AzureMachinePool", "spec.roleAssignmentName"),
               ROTATION_KEYS,

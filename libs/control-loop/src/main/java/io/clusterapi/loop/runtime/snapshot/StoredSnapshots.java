@@ -7,6 +7,7 @@ import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 
@@ -33,6 +34,8 @@ public class StoredSnapshots {
                     ClusterState.of(read),
                     clusters.findShared(key.namespace()),
                     clusters.findShared(""),
+                    clusters::findShared,
+                    () -> List.of(clusters.findShared(key.namespace())),
                     new SharedReaders(),
                     clock.instant(),
                     UUID::randomUUID));

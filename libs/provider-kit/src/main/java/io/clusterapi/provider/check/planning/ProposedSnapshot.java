@@ -146,6 +146,19 @@ public final class ProposedSnapshot implements ClusterSnapshot {
   }
 
   @Override
+  public synchronized <T extends HasMetadata> Optional<T> sharedIn(
+      String namespace, Class<T> type, String name) {
+    if (namespace.equals(namespace())) {
+      return sharedNamed(type, name);
+    }
+    return proposed(Kinds.of(type).kind(), namespace)
+        .filter(object -> object.at("/metadata/name").asText().equals(name))
+        .findFirst()
+        .map(object -> Mapper.fromTree(object, type))
+        .or(() -> stored.sharedIn(namespace, type, name));
+  }
+
+  @Override
   public synchronized <T extends HasMetadata> List<T> clusterScoped(Class<T> type) {
     return overlay(type, stored.clusterScoped(type));
   }
