@@ -269,6 +269,24 @@ class MoverTest {
     assertThat(source.actsOn("web")).isTrue();
   }
 
+  @Test
+  void anAzureIdentityOfAnotherNamespaceIsCopiedWithItsSecret() {
+    source.start(Owner.provider("azure"));
+    target.start(Owner.provider("azure"));
+    source
+        .put(
+            "AzureCluster",
+            "team/web/web",
+            "{'spec':{'identityRef':{'namespace':'fleet','name':'all'}}}")
+        .put("AzureClusterIdentity", "fleet//all", "{'spec':{'clientSecret':{'name':'login'}}}")
+        .put("Secret", "fleet//login", "{}");
+
+    move();
+
+    assertThat(source.keys()).contains("AzureClusterIdentity fleet/all", "Secret fleet/login");
+    assertThat(target.keys()).contains("AzureClusterIdentity fleet/all", "Secret fleet/login");
+  }
+
   private void move() {
     mover.move(source.plane(), target.plane(), TEAM);
   }

@@ -65,6 +65,9 @@ class AzureChangesTest extends ChangesContract {
   protected Map<String, String> unseen() {
     return Map.ofEntries(
         Map.entry(
+            "AzureCluster spec.identityRef.namespace",
+            "names another object, so a condition judges it"),
+        Map.entry(
             "AzureCluster spec.identityRef.name", "names another object, so a condition judges it"),
         Map.entry(
             "AzureCluster spec.bastionSpec.azureBastion.subnet.natGateway",
@@ -77,6 +80,18 @@ class AzureChangesTest extends ChangesContract {
             "admission refuses a name, and warns of the other fields"),
         Map.entry(
             "AzureCluster spec.networkSpec.controlPlaneOutboundLB.id", "it follows from the name"),
+        Map.entry("AzureCluster spec.networkSpec.nodeOutboundLB.id", "it follows from the name"),
+        Map.entry(
+            "AzureCluster spec.bastionSpec.azureBastion.subnet.id", "it follows from the name"),
+        Map.entry("AzureCluster spec.networkSpec.apiServerLB.id", "it follows from the name"),
+        Map.entry("AzureCluster spec.networkSpec.subnets.id", "it follows from the name"),
+        Map.entry(
+            "AzureCluster spec.networkSpec.subnets.natGateway.id", "it follows from the name"),
+        Map.entry(
+            "AzureCluster spec.networkSpec.subnets.routeTable.id", "it follows from the name"),
+        Map.entry(
+            "AzureCluster spec.networkSpec.subnets.securityGroup.id", "it follows from the name"),
+        Map.entry("AzureCluster spec.networkSpec.vnet.id", "it follows from the name"),
         Map.entry("AzureMachinePool spec.orchestrationMode", "only Uniform is accepted"),
         Map.entry(
             "AzureMachinePool spec.strategy.rollingUpdate.deletePolicy", "only Oldest is accepted"),

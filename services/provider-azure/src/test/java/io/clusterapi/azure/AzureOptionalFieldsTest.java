@@ -100,7 +100,6 @@ class AzureOptionalFieldsTest extends OptionalFieldsContract {
       }
       never.add(spec + ".bastionSpec.azureBastion.subnet");
     }
-    never.add("AzureCluster spec.identityRef.namespace");
     never.add("AzureClusterTemplate spec.template.spec.networkSpec.apiServerLB.sku");
     never.add("AzureClusterTemplate spec.template.spec.networkSpec.apiServerLB.type");
     never.add(
@@ -117,6 +116,8 @@ class AzureOptionalFieldsTest extends OptionalFieldsContract {
   protected Map<String, String> values() {
     String key = "\"c3NoLWVkMjU1MTkgQUFBQQ==\"";
     return Map.of(
+        "AzureCluster spec.identityRef.namespace",
+        "\"default\"",
         "AzureMachine spec.sshPublicKey",
         key,
         "AzureMachinePool spec.template.sshPublicKey",

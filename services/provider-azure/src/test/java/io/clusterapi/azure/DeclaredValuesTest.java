@@ -20,6 +20,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -195,6 +196,43 @@ class DeclaredValuesTest extends OnSimulator<AzureFixture> {
     assertThat(run.complaints().toString())
         .contains("a cluster named shop")
         .doesNotContain("delete it");
+  }
+
+  @Test
+  void anIdentityOfAnotherNamespaceChangesAndDeletesNothingWithoutConsent() {
+    ProviderRun run = provisioned(file(TWO_SUBNETS));
+    run.create();
+    PoolRun pool = new PoolRun(run, fixture.declarePool("workers"));
+    pool.start(1);
+    pool.untilRunning(1);
+    run.edit(
+        cluster(run),
+        next -> {
+          next.getSpec().identityRef.namespace = "other";
+          next.getSpec().additionalTags = Map.of("cost", "7");
+        });
+    untilSaid(run, "other/id is missing or does not allow");
+    var calls = Map.copyOf(cloud.simulator().faults().calls());
+
+    run.deprovision("w-0");
+    pool.change(request -> request.setDiscarded(true));
+    run.during(Duration.ofSeconds(2));
+
+    assertThat(cloud.simulator().faults().calls()).isEqualTo(calls);
+    assertThat(run.machine("cp-0").getConditions().toString()).doesNotContain("NotPermitted");
+  }
+
+  @Test
+  void aNetworkIsDeletedOnlyOnceItsIdentityConsents() {
+    ProviderRun run = provisioned(file(TWO_SUBNETS));
+    run.edit(cluster(run), next -> next.getSpec().identityRef.namespace = "other");
+    run.deleteCluster();
+    run.during(Duration.ofSeconds(2));
+    assertThat(live()).isNotEmpty();
+
+    run.edit(cluster(run), next -> next.getSpec().identityRef.namespace = null);
+
+    run.until("the cluster is gone", run::gone);
   }
 
   private ProviderRun inRegion(String region) {

@@ -147,7 +147,6 @@ class AzureRulesTest {
       value = {
         "AzureCluster | controlPlaneEnabled | false",
         "AzureCluster | subscriptionID | \"\"",
-        "AzureCluster | identityRef.namespace | elsewhere",
         "AzureCluster | bastionSpec.azureBastion.subnet.routeTable | {name: r}",
         "AzureClusterTemplate | template.spec.controlPlaneEnabled | false",
         "AzureClusterTemplate | template.spec.networkSpec.subnets | [{name: s, role: cluster, privateEndpoints: [{name: p}]}]",

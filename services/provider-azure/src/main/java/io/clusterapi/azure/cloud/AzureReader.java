@@ -53,7 +53,7 @@ public final class AzureReader implements CloudReader {
     @Override
     public Uni<AzureClusterIdentity> identity(String namespace, String name) {
       return Uni.createFrom()
-          .item(() -> snapshot.sharedNamed(AzureClusterIdentity.class, name).orElseThrow());
+          .item(() -> snapshot.sharedIn(namespace, AzureClusterIdentity.class, name).orElseThrow());
     }
 
     @Override

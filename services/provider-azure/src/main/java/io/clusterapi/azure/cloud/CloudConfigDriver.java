@@ -5,6 +5,7 @@ import io.clusterapi.azure.planning.CloudConfig;
 import io.clusterapi.azure.planning.Params;
 import io.clusterapi.azure.planning.PartKeys;
 import io.clusterapi.http.ServiceClient;
+import io.clusterapi.loop.credential.CredentialChanges;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.provider.driver.CloudFailure.Category;
@@ -85,7 +86,7 @@ final class CloudConfigDriver implements PartDriver {
 
   @Override
   public Uni<String> create(PartTry attempt) {
-    return wanted(attempt)
+    return wanted(attempt, "")
         .flatMap(secret -> classified(secrets.create(secret)))
         .map(
             made -> {
@@ -110,7 +111,7 @@ final class CloudConfigDriver implements PartDriver {
               if (!ours(attempt, found.get())) {
                 return Uni.createFrom().item(ready);
               }
-              return wanted(attempt)
+              return wanted(attempt, passwordIn(found.get()))
                   .flatMap(
                       secret -> {
                         if (secret.getData().equals(found.get().getData())) {
@@ -206,12 +207,43 @@ final class CloudConfigDriver implements PartDriver {
     return classified(secrets.read(config.namespace(), config.name()));
   }
 
-  private Uni<Secret> wanted(PartTry attempt) {
+  /**
+   * @param copy the password that the Secret has already, for example from upstream
+   */
+  private Uni<Secret> wanted(PartTry attempt, String copy) {
     Params.CloudConfig config = attempt.parameters(Params.CloudConfig.class);
     if (config.config().path(CloudConfig.MANAGED_IDENTITY).asBoolean()) {
       return Uni.createFrom().item(secret(attempt, config, ""));
     }
-    return password(attempt.account()).map(password -> secret(attempt, config, password));
+    return password(attempt.account())
+        .call(
+            password ->
+                password.isEmpty() || password.equals(copy)
+                    ? Uni.createFrom().voidItem()
+                    : requireLent(attempt, config.namespace()))
+        .map(password -> secret(attempt, config, password));
+  }
+
+  /** The copy shows the password to a namespace, so a reader of the password must have named it. */
+  private Uni<?> requireLent(PartTry attempt, String namespace) {
+    String[] name = attempt.account().identity().split("/", 2);
+    if (name[0].equals(namespace)) {
+      return Uni.createFrom().voidItem();
+    }
+    return credentials
+        .identity(name[0], name[1])
+        .invoke(
+            identity -> {
+              var allowed = identity.getSpec().allowedNamespaces;
+              if (allowed == null || allowed.list == null || !allowed.list.contains(namespace)) {
+                throw OperationFailure.throttled(
+                        CloudConfig.PASSWORD_NOT_LENT,
+                        "Secret %s needs the password of AzureClusterIdentity %s, which only the namespaces in its spec.allowedNamespaces.list may read: have %s added there, give the machines a managed identity, or supply that Secret"
+                            .formatted(id(attempt), attempt.account().identity(), namespace),
+                        Duration.ofSeconds(30))
+                    .untilChangeOf(CredentialChanges.identity(name[1]));
+              }
+            });
   }
 
   /** Empty for an identity without one. */

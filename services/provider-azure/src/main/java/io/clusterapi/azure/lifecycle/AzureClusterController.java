@@ -12,15 +12,12 @@ import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Index;
 import io.clusterapi.model.infrastructure.azure.AzureCluster;
 import io.clusterapi.model.infrastructure.azure.AzureClusterIdentity;
-import io.clusterapi.model.infrastructure.azure.AzureClusterIdentitySpec;
 import io.clusterapi.model.infrastructure.azure.AzureMachine;
 import io.clusterapi.model.infrastructure.azure.AzureMachinePool;
 import io.clusterapi.model.infrastructure.azure.AzureMachineTemplate;
-import io.clusterapi.model.infrastructure.azure.ObjectReference;
 import io.clusterapi.provider.lifecycle.InfraClusterController;
 import io.clusterapi.provider.lifecycle.InfraContract;
 import io.clusterapi.provider.lifecycle.Marks;
-import io.clusterapi.provider.lifecycle.NamespacePermission;
 import io.clusterapi.provider.lifecycle.TemplateCapacities;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.DesiredParts;
@@ -88,55 +85,22 @@ public final class AzureClusterController extends InfraClusterController<AzureCl
   }
 
   static Account accountOf(AzureCluster object) {
-    ObjectReference identity = object.getSpec().identityRef;
     String environment = object.getSpec().azureEnvironment;
     return new Account(
         (environment == null ? "AzurePublicCloud" : environment)
             + "/"
             + object.getSpec().subscriptionID,
-        object.getMetadata().getNamespace() + "/" + (identity == null ? "" : identity.name));
+        Identities.path(object));
   }
 
   @Override
   protected Optional<Refusal> refusal(AzureCluster object, Parts parts, ClusterSnapshot snapshot) {
-    return Unsupported.in(object.getSpec()).or(() -> identity(object, snapshot));
+    return Unsupported.in(object.getSpec()).or(() -> Identities.refusal(object, snapshot));
   }
 
-  static Optional<Refusal> identity(AzureCluster object, ClusterSnapshot snapshot) {
-    ObjectReference reference = object.getSpec().identityRef;
-    if (reference == null || reference.name == null) {
-      return refuse("NotSupported", "spec.identityRef: wanted an AzureClusterIdentity, found none");
-    }
-    String namespace = object.getMetadata().getNamespace();
-    if (reference.namespace != null
-        && !reference.namespace.isEmpty()
-        && !reference.namespace.equals(namespace)) {
-      return refuse(
-          "NotSupported",
-          "spec.identityRef.namespace: an identity of another namespace (%s) is not supported"
-              .formatted(reference.namespace));
-    }
-    Optional<AzureClusterIdentity> identity =
-        snapshot.sharedNamed(AzureClusterIdentity.class, reference.name);
-    if (identity.isEmpty()) {
-      return refuse(
-          "CredentialsNotFound",
-          "Wanted the AzureClusterIdentity %s, found none of that name: apply it"
-              .formatted(reference.name));
-    }
-    AzureClusterIdentitySpec.AllowedNamespaces allowed = identity.get().getSpec().allowedNamespaces;
-    if (allowed == null || !NamespacePermission.permits(allowed.list, allowed.selector, snapshot)) {
-      return refuse(
-          "NamespaceNotAllowedByIdentity",
-          ("AzureClusterIdentity %s does not allow the namespace %s: add it to"
-                  + " spec.allowedNamespaces.list")
-              .formatted(reference.name, namespace));
-    }
-    return Optional.empty();
-  }
-
-  private static Optional<Refusal> refuse(String reason, String message) {
-    return Optional.of(new Refusal(AzureConditions.NETWORK, reason, message));
+  @Override
+  protected Optional<String> denial(AzureCluster cluster, ClusterSnapshot snapshot) {
+    return Identities.denial(cluster, snapshot);
   }
 
   @Override
@@ -154,8 +118,7 @@ public final class AzureClusterController extends InfraClusterController<AzureCl
   /** The azure.json for every pool, and every template that machines of this cluster use. */
   private static Map<String, ObjectNode> configs(
       AzureCluster object, Parts parts, ClusterSnapshot snapshot) {
-    Optional<AzureClusterIdentity> identity =
-        snapshot.sharedNamed(AzureClusterIdentity.class, object.getSpec().identityRef.name);
+    Optional<AzureClusterIdentity> identity = Identities.find(object, snapshot);
     Map<String, ObjectNode> configs = new TreeMap<>();
     snapshot
         .groups(HOSTS)

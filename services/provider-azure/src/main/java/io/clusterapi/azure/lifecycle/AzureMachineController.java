@@ -56,7 +56,12 @@ public final class AzureMachineController
   @Override
   protected Optional<String> refusal(
       AzureMachine object, AzureCluster cluster, ClusterSnapshot snapshot) {
-    return AzureClusterController.identity(cluster, snapshot).map(Refusal::message);
+    return Identities.refusal(cluster, snapshot).map(Refusal::message);
+  }
+
+  @Override
+  protected Optional<String> denial(AzureCluster cluster, ClusterSnapshot snapshot) {
+    return Identities.denial(cluster, snapshot);
   }
 
   @Override

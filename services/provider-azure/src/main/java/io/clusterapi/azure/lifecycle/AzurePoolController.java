@@ -46,6 +46,11 @@ public final class AzurePoolController extends InfraPoolController<AzureMachineP
   }
 
   @Override
+  protected Optional<String> denial(AzureCluster cluster, ClusterSnapshot snapshot) {
+    return Identities.denial(cluster, snapshot);
+  }
+
+  @Override
   protected Account account(AzureCluster cluster, ClusterSnapshot snapshot) {
     return AzureClusterController.accountOf(cluster);
   }
@@ -62,7 +67,7 @@ public final class AzurePoolController extends InfraPoolController<AzureMachineP
       PoolContext<AzureCluster> context,
       Parts parts,
       ClusterSnapshot snapshot) {
-    return AzureClusterController.identity(context.cluster(), snapshot)
+    return Identities.refusal(context.cluster(), snapshot)
         .map(Refusal::message)
         .or(
             () ->

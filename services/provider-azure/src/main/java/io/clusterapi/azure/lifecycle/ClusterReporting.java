@@ -1,6 +1,7 @@
 package io.clusterapi.azure.lifecycle;
 
 import io.clusterapi.azure.planning.ArmType;
+import io.clusterapi.azure.planning.CloudConfig;
 import io.clusterapi.azure.planning.PartKeys;
 import io.clusterapi.azure.planning.Place;
 import io.clusterapi.model.infrastructure.azure.AzureCluster;
@@ -73,7 +74,18 @@ final class ClusterReporting {
       endpoint(cluster, apiPort);
       status.ready = true;
     }
-    if (complete) {
+    Optional<PartState> withoutPassword =
+        parts
+            .ofKind(PartKeys.CONFIG)
+            .filter(part -> CloudConfig.PASSWORD_NOT_LENT.equals(part.reason()))
+            .findFirst();
+    if (withoutPassword.isPresent()) {
+      conditions.isFalse(
+          AzureConditions.NETWORK,
+          Severity.Warning,
+          Identities.NOT_ALLOWED,
+          withoutPassword.get().message());
+    } else if (complete) {
       conditions.isTrue(AzureConditions.NETWORK);
     } else if (built && awaitedZones.get().message() != null) {
       conditions.isFalse(

@@ -18,6 +18,9 @@ public final class CloudConfig {
   /** Key that tells whether machines use managed identities and so need no password. */
   public static final String MANAGED_IDENTITY = "useManagedIdentityExtension";
 
+  /** The reason of a Secret that waits for the consent to hold the password. */
+  public static final String PASSWORD_NOT_LENT = "PasswordNotLent";
+
   private static final int MOST_BALANCER_RULES = 250;
 
   private CloudConfig() {}

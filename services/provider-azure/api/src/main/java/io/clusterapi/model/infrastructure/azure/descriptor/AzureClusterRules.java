@@ -105,15 +105,6 @@ final class AzureClusterRules implements Rules {
                 "spec.networkSpec.subnets[" + i + "].cidrBlocks", "an IPv4 range of the network"));
       }
     }
-    String own = Trees.text(object, "metadata.namespace");
-    String other = Trees.text(object, "spec.identityRef.namespace");
-    if (!own.isEmpty() && !other.isEmpty() && !other.equals(own)) {
-      all.add(
-          FieldError.invalid(
-              "spec.identityRef.namespace",
-              other,
-              "an identity of another namespace is not supported: create it in this one"));
-    }
     return all;
   }
 

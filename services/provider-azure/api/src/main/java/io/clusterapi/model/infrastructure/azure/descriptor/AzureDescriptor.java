@@ -170,12 +170,16 @@ public final class AzureDescriptor
   }
 
   @Override
-  public Map<String, UsedObject.Reader> usedIdentities() {
-    return Map.of(
-        "AzureCluster",
-        (spec, namespace, identities) ->
-            List.of(
-                new UsedObject(
-                    "AzureClusterIdentity", namespace, spec.at("/identityRef/name").asText())));
+  public Map<String, UsedObject.Reader> usedObjects() {
+    UsedObject.Reader identity =
+        (spec, namespace, identities) -> {
+          String other = spec.at("/identityRef/namespace").asText();
+          return List.of(
+              new UsedObject(
+                  "AzureClusterIdentity",
+                  other.isEmpty() ? namespace : other,
+                  spec.at("/identityRef/name").asText()));
+        };
+    return Map.of("AzureCluster", identity, "AzureClusterTemplate", identity);
   }
 }

@@ -1,0 +1,105 @@
+package io.clusterapi.azure.lifecycle;
+
+import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.model.LabelSelectors;
+import io.clusterapi.model.feature.Features;
+import io.clusterapi.model.infrastructure.azure.AzureCluster;
+import io.clusterapi.model.infrastructure.azure.AzureClusterIdentity;
+import io.clusterapi.model.infrastructure.azure.AzureClusterIdentitySpec.AllowedNamespaces;
+import io.clusterapi.model.infrastructure.azure.ObjectReference;
+import io.clusterapi.provider.lifecycle.InfraClusterController.Refusal;
+import io.clusterapi.provider.lifecycle.NamespacePermission;
+import java.util.Optional;
+
+/** Finds the identity of a cluster, and decides whether the cluster may use it. */
+final class Identities {
+  static final String NOT_ALLOWED = "NamespaceNotAllowedByIdentity";
+
+  private Identities() {}
+
+  /** The identity as {@code namespace/name}. */
+  static String path(AzureCluster cluster) {
+    ObjectReference reference = cluster.getSpec().identityRef;
+    return namespace(cluster) + "/" + (reference == null ? "" : reference.name);
+  }
+
+  static Optional<AzureClusterIdentity> find(AzureCluster cluster, ClusterSnapshot snapshot) {
+    return snapshot.sharedIn(
+        namespace(cluster), AzureClusterIdentity.class, cluster.getSpec().identityRef.name);
+  }
+
+  /** Why the cluster may create nothing. */
+  static Optional<Refusal> refusal(AzureCluster cluster, ClusterSnapshot snapshot) {
+    ObjectReference reference = cluster.getSpec().identityRef;
+    if (reference == null || reference.name == null) {
+      return refuse(
+          Unsupported.REASON, "spec.identityRef: wanted an AzureClusterIdentity, found none");
+    }
+    if (isForeign(cluster)) {
+      return denial(cluster, snapshot).flatMap(message -> refuse(NOT_ALLOWED, message));
+    }
+    Optional<AzureClusterIdentity> identity = find(cluster, snapshot);
+    if (identity.isEmpty()) {
+      return refuse(
+          "CredentialsNotFound",
+          "Wanted the AzureClusterIdentity %s, found none of that name: apply it"
+              .formatted(reference.name));
+    }
+    AllowedNamespaces allowed = identity.get().getSpec().allowedNamespaces;
+    return allowed != null && NamespacePermission.permits(allowed.list, allowed.selector, snapshot)
+        ? Optional.empty()
+        : refuse(
+            NOT_ALLOWED,
+            "AzureClusterIdentity %s does not allow the namespace %s: add it to spec.allowedNamespaces.list"
+                .formatted(reference.name, snapshot.namespace()));
+  }
+
+  /**
+   * Why the cluster may not even delete: its writer can name any identity at any time. The message
+   * does not tell whether the other namespace has that identity.
+   */
+  static Optional<String> denial(AzureCluster cluster, ClusterSnapshot snapshot) {
+    if (!isForeign(cluster)) {
+      return Optional.empty();
+    }
+    if (snapshot.featureLevel() < Features.LENT_IDENTITIES.level()) {
+      return Optional.of(
+          "spec.identityRef.namespace: %s needs feature level %d: finish the upgrade of the management plane"
+              .formatted(Features.LENT_IDENTITIES, Features.LENT_IDENTITIES.level()));
+    }
+    boolean consents =
+        find(cluster, snapshot)
+            .map(identity -> identity.getSpec().allowedNamespaces)
+            .filter(allowed -> !namesNobody(allowed))
+            .filter(
+                allowed -> NamespacePermission.permits(allowed.list, allowed.selector, snapshot))
+            .isPresent();
+    return consents
+        ? Optional.empty()
+        : Optional.of(
+            "AzureClusterIdentity %s is missing or does not allow the namespace %s: correct spec.identityRef, or have the namespace added to its spec.allowedNamespaces.list"
+                .formatted(path(cluster), snapshot.namespace()));
+  }
+
+  /** Removing the last name from the list must not open the identity to all namespaces. */
+  private static boolean namesNobody(AllowedNamespaces allowed) {
+    return (allowed.list != null || allowed.selector != null)
+        && (allowed.list == null || allowed.list.isEmpty())
+        && (allowed.selector == null || LabelSelectors.isEmpty(allowed.selector));
+  }
+
+  private static boolean isForeign(AzureCluster cluster) {
+    return !namespace(cluster).equals(cluster.getMetadata().getNamespace());
+  }
+
+  private static String namespace(AzureCluster cluster) {
+    return Optional.ofNullable(cluster.getSpec().identityRef)
+        .map(reference -> reference.namespace)
+        .filter(name -> !name.isEmpty())
+        .orElse(cluster.getMetadata().getNamespace());
+  }
+
+  private static Optional<Refusal> refuse(String reason, String message) {
+    return Optional.of(new Refusal(AzureConditions.NETWORK, reason, message));
+  }
+}
