@@ -21,10 +21,11 @@ import java.util.List;
 final class JsonReading {
   private JsonReading() {}
 
-  static List<Document> read(String text, Limits limits) {
+  static List<Document> read(String text, Limits limits, Strictness strictness) {
     JsonFactory factory =
         JsonFactory.builder()
-            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .configure(
+                StreamReadFeature.STRICT_DUPLICATE_DETECTION, strictness == Strictness.STRICT)
             .streamReadConstraints(
                 StreamReadConstraints.builder()
                     .maxNestingDepth(limits.maxDepth())
@@ -47,7 +48,7 @@ final class JsonReading {
           column(e),
           "the document passes a limit: " + e.getOriginalMessage());
     } catch (JsonProcessingException notJson) {
-      return asYaml(text, limits, documents.size() + 1, notJson);
+      return asYaml(text, limits, strictness, documents.size() + 1, notJson);
     } catch (IOException e) {
       throw new IllegalStateException("reading from memory failed", e);
     }
@@ -58,9 +59,13 @@ final class JsonReading {
    * documents may follow it. If it is not YAML either, the JSON error is the useful one.
    */
   private static List<Document> asYaml(
-      String text, Limits limits, int document, JsonProcessingException notJson) {
+      String text,
+      Limits limits,
+      Strictness strictness,
+      int document,
+      JsonProcessingException notJson) {
     try {
-      return YamlReading.read(text, limits);
+      return YamlReading.read(text, limits, strictness);
     } catch (ManifestTooLarge e) {
       throw e;
     } catch (ManifestInvalid notYaml) {

@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * Reads manifests: YAML or JSON, with one document or many. Input that Kubernetes accepts has the
  * same meaning here (quoted numbers stay text, {@code key: null} stays null, merge keys work).
- * Duplicate keys are refused, since the result would depend on the parser.
+ * Duplicate keys are refused, except in {@link #readAddOn}.
  */
 public final class Manifests {
   private static final int BYTE_ORDER_MARK = 0xFEFF;
@@ -29,11 +29,24 @@ public final class Manifests {
     if (input.length > limits.maxBytes()) {
       throw tooLarge(input.length, limits);
     }
-    return parse(ManifestText.decode(input), limits);
+    return parse(ManifestText.decode(input), limits, Strictness.STRICT);
   }
 
   /** Like {@link #read(byte[], Limits)}; the size limit counts UTF-8 bytes. */
   public static List<ManifestObject> read(String input, Limits limits) {
+    return read(input, limits, Strictness.STRICT);
+  }
+
+  /**
+   * Reads objects for a workload cluster, as upstream's ClusterResourceSets do. A document may be
+   * an array of objects, the last value of a repeated key counts, a local tag is ignored, and
+   * {@code 0o644} is a number.
+   */
+  public static List<ManifestObject> readAddOn(String input, Limits limits) {
+    return read(input, limits, Strictness.LENIENT);
+  }
+
+  private static List<ManifestObject> read(String input, Limits limits, Strictness strictness) {
     // A char is at most 3 bytes of UTF-8, so a short text needs no counting.
     if (input.length() > limits.maxBytes() / 3) {
       int size = input.getBytes(StandardCharsets.UTF_8).length;
@@ -41,7 +54,7 @@ public final class Manifests {
         throw tooLarge(size, limits);
       }
     }
-    return parse(input, limits);
+    return parse(input, limits, strictness);
   }
 
   /**
@@ -50,7 +63,7 @@ public final class Manifests {
    * @throws ManifestInvalid when it is neither, or more than one document
    */
   public static JsonNode value(String text, Limits limits) {
-    List<Document> documents = YamlReading.read(text, limits);
+    List<Document> documents = YamlReading.read(text, limits, Strictness.STRICT);
     if (documents.size() > 1) {
       throw new ManifestInvalid(2, 0, 0, "one value is wanted, found several documents");
     }
@@ -69,23 +82,32 @@ public final class Manifests {
             + " are accepted: split it and send the parts one after the other");
   }
 
-  private static List<ManifestObject> parse(String input, Limits limits) {
+  private static List<ManifestObject> parse(String input, Limits limits, Strictness strictness) {
     String text =
         !input.isEmpty() && input.charAt(0) == BYTE_ORDER_MARK ? input.substring(1) : input;
     List<Document> documents =
-        startsLikeJson(text) ? JsonReading.read(text, limits) : YamlReading.read(text, limits);
+        startsLikeJson(text, strictness)
+            ? JsonReading.read(text, limits, strictness)
+            : YamlReading.read(text, limits, strictness);
     List<ManifestObject> objects = new ArrayList<>();
     for (Document document : documents) {
-      expand(document, document.root(), null, objects);
+      JsonNode root = document.root();
+      if (root.isArray() && strictness == Strictness.LENIENT) {
+        for (int i = 0; i < root.size(); i++) {
+          expand(document, root.get(i), "[" + i + "]", objects);
+        }
+      } else {
+        expand(document, root, null, objects);
+      }
     }
     return List.copyOf(objects);
   }
 
-  private static boolean startsLikeJson(String text) {
+  private static boolean startsLikeJson(String text, Strictness strictness) {
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
       if (!Character.isWhitespace(c)) {
-        return c == '{';
+        return c == '{' || (c == '[' && strictness == Strictness.LENIENT);
       }
     }
     return false;

@@ -4,14 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.composer.Composer;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
@@ -21,6 +21,8 @@ import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.parser.ParserImpl;
+import org.yaml.snakeyaml.resolver.Resolver;
 
 /**
  * Converts YAML documents to JSON trees. It walks the parser's node graph and never creates Java
@@ -28,21 +30,22 @@ import org.yaml.snakeyaml.nodes.Tag;
  */
 final class YamlReading {
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
-  private static final char NO_BREAK_SPACE = '\u00A0';
 
   private final Limits limits;
+  private final Strictness strictness;
   private final Set<Node> expanded = Collections.newSetFromMap(new IdentityHashMap<>());
   private final Set<Node> open = Collections.newSetFromMap(new IdentityHashMap<>());
   private int documentIndex;
   private int nodes;
   private int aliasNodes;
 
-  private YamlReading(Limits limits) {
+  private YamlReading(Limits limits, Strictness strictness) {
     this.limits = limits;
+    this.strictness = strictness;
   }
 
-  static List<Document> read(String text, Limits limits) {
-    return new YamlReading(limits).documents(text);
+  static List<Document> read(String text, Limits limits, Strictness strictness) {
+    return new YamlReading(limits, strictness).documents(text);
   }
 
   private List<Document> documents(String text) {
@@ -54,7 +57,11 @@ final class YamlReading {
     options.setProcessComments(false);
     List<Document> documents = new ArrayList<>();
     try {
-      for (Node root : new Yaml(options).composeAll(new StringReader(text))) {
+      Composer composer =
+          new Composer(
+              new ParserImpl(new TabSkippingScanner(text, options)), new Resolver(), options);
+      while (composer.checkNode()) {
+        Node root = composer.getNode();
         expanded.clear();
         open.clear();
         JsonNode tree = tree(root, 1, false);
@@ -67,7 +74,7 @@ final class YamlReading {
       }
       return documents;
     } catch (MarkedYAMLException e) {
-      throw notYaml(e);
+      throw notYaml(e, text);
     } catch (YAMLException e) {
       throw limit(0, 0, e.getMessage());
     }
@@ -77,7 +84,7 @@ final class YamlReading {
     boolean repeated = insideAlias || !expanded.add(node);
     count(node, depth, repeated);
     if (node instanceof ScalarNode scalar) {
-      return YamlScalars.value(scalar, problem -> unreadable(scalar, problem));
+      return YamlScalars.value(scalar, strictness, problem -> unreadable(scalar, problem));
     }
     if (!open.add(node)) {
       throw invalid(node, "an anchor contains an alias to itself: write the value out");
@@ -105,7 +112,7 @@ final class YamlReading {
         continue;
       }
       String key = key(tuple.getKeyNode());
-      if (object.has(key)) {
+      if (object.has(key) && strictness == Strictness.STRICT) {
         throw invalid(
             tuple.getKeyNode(),
             "the key \"" + key + "\" appears twice in the same object: keep one of the two",
@@ -153,7 +160,7 @@ final class YamlReading {
           "a key must be text, not a list or an object: a template variable left unfilled looks"
               + " like this");
     }
-    JsonNode value = YamlScalars.value(scalar, problem -> unreadable(scalar, problem));
+    JsonNode value = YamlScalars.value(scalar, strictness, problem -> unreadable(scalar, problem));
     if (value.isNull()) {
       throw invalid(
           node, "a key is empty: write it, or quote it if it is meant to be the text \"null\"");
@@ -194,7 +201,7 @@ final class YamlReading {
         documentIndex + 1, line, column, "the document passes a limit: " + problem);
   }
 
-  private ManifestInvalid notYaml(MarkedYAMLException e) {
+  private ManifestInvalid notYaml(MarkedYAMLException e, String text) {
     Mark mark = e.getProblemMark();
     int line = mark == null ? 0 : mark.getLine() + 1;
     int column = mark == null ? 0 : mark.getColumn() + 1;
@@ -204,13 +211,17 @@ final class YamlReading {
         && (problem.contains("depth") || problem.contains("limit"))) {
       return limit(line, column, problem);
     }
+    Optional<NoBreakSpace> space = NoBreakSpace.findNear(text, line);
+    if (space.isPresent()) {
+      return new ManifestInvalid(
+          documentIndex + 1,
+          space.get().line(),
+          space.get().column(),
+          "this is not valid YAML: found a no-break space (U+00A0), as web pages have them: type a plain space instead");
+    }
     String context = e.getContext() == null ? "" : e.getContext() + ": ";
     String hint = "check the indentation and the quotes around values with ':' or '{'";
-    if (hasNoBreakSpace(mark) || hasNoBreakSpace(e.getContextMark())) {
-      hint =
-          "type the spaces here and in the line above again, one is a no-break space as web pages"
-              + " have them";
-    } else if (problem.contains("character '`'")) {
+    if (problem.contains("character '`'")) {
       hint = "remove the lines with ```, they belong to the page the text is from";
     } else if (problem.contains("TAB")) {
       hint = "indent with spaces, YAML does not allow tabs";
@@ -224,10 +235,6 @@ final class YamlReading {
         column,
         "this is not valid YAML: " + context + problem + ": " + hint,
         "this is not valid YAML: " + context + hint);
-  }
-
-  private static boolean hasNoBreakSpace(Mark mark) {
-    return mark != null && mark.get_snippet().indexOf(NO_BREAK_SPACE) >= 0;
   }
 
   private static int line(Node node) {

@@ -11,6 +11,7 @@ import java.util.Base64;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
@@ -22,15 +23,25 @@ final class YamlScalars {
   // Parsing a number takes quadratic time: two million digits would take minutes.
   private static final int MAX_INTEGER_DIGITS = 40;
 
+  private static final Pattern NEW_OCTAL = Pattern.compile("0o[0-7]{1,20}");
   private static final Set<String> TRUE = Set.of("yes", "true", "on");
   private static final Set<String> FALSE = Set.of("no", "false", "off");
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
   private YamlScalars() {}
 
-  static JsonNode value(ScalarNode scalar, Function<String, ManifestInvalid> invalid) {
+  static JsonNode value(
+      ScalarNode scalar, Strictness strictness, Function<String, ManifestInvalid> invalid) {
     String text = scalar.getValue();
     Tag tag = scalar.getTag();
+    if (strictness == Strictness.LENIENT) {
+      if (tag.getValue().startsWith("!")) {
+        return TextNode.valueOf(text);
+      }
+      if (scalar.isPlain() && NEW_OCTAL.matcher(text).matches()) {
+        return integer("0" + text.substring(2), invalid);
+      }
+    }
     if (Tag.STR.equals(tag) || Tag.TIMESTAMP.equals(tag) || Tag.MERGE.equals(tag)) {
       return TextNode.valueOf(text);
     }

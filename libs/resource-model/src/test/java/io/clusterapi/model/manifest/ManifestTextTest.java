@@ -7,6 +7,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ManifestTextTest {
@@ -18,6 +19,24 @@ class ManifestTextTest {
   void aFileWithAByteOrderMarkIsReadAsKubectlReadsIt(String charset) {
     assertThat(ManifestText.decode(("\uFEFF" + TEXT).getBytes(Charset.forName(charset))))
         .isEqualTo(TEXT);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'a:_1\nb: 2', 1, 3",
+    "'# c\r\na:_1\r\n\r\nb: 2', 2, 3",
+    "'a: 1\nb:_2\nc: 3', 2, 3",
+    "'a:_1\n# c\nb: 2', 1, 3"
+  })
+  void aNoBreakSpaceIsNamedWithItsOwnPlace(String text, int line, int column) {
+    assertThatThrownBy(() -> Manifests.read(text.replace('_', '\u00A0'), Limits.DEFAULT))
+        .hasMessageContainingAll("no-break space (U+00A0)", "line " + line, "column " + column);
+  }
+
+  @Test
+  void aNoBreakSpaceWithinAValueIsNotBlamed() {
+    assertThatThrownBy(() -> Manifests.read("a: 5\u00A0km\nb: c: d", Limits.DEFAULT))
+        .hasMessageContainingAll("line 2", "check the indentation");
   }
 
   @Test

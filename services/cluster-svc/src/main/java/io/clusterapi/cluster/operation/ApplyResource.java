@@ -13,6 +13,7 @@ import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.ManifestInvalid;
 import io.clusterapi.model.manifest.ManifestObject;
 import io.clusterapi.model.manifest.Manifests;
+import io.clusterapi.planning.ChildNames;
 import io.clusterapi.workload.WorkloadConnection;
 import io.clusterapi.workload.apply.Apply;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -36,6 +37,8 @@ import java.util.TreeMap;
 class ApplyResource implements OperationHandler {
   /** The limit for one ConfigMap or Secret. Each object costs one to three requests. */
   private static final int MAX_OBJECTS = 2000;
+
+  private static final int NAME_SUFFIX = 5;
 
   private final ServiceClient secrets;
   private final WorkloadAccess workloads;
@@ -112,7 +115,7 @@ class ApplyResource implements OperationHandler {
     long values = 0;
     for (Map.Entry<String, String> entry : contents.entrySet()) {
       try {
-        for (ManifestObject object : Manifests.read(entry.getValue(), Limits.DEFAULT)) {
+        for (ManifestObject object : Manifests.readAddOn(entry.getValue(), Limits.DEFAULT)) {
           ObjectNode tree = object.tree();
           objects.add(tree);
           values += countValues(tree);
@@ -128,7 +131,24 @@ class ApplyResource implements OperationHandler {
         throw tooLarge(source, Limits.DEFAULT.maxNodes() + " values");
       }
     }
+    generateNames(source, objects);
     return objects;
+  }
+
+  /** The API server would choose a new name in each try, and so create the object many times. */
+  private static void generateNames(String source, List<ObjectNode> objects) {
+    Map<String, Integer> uses = new TreeMap<>();
+    for (ObjectNode object : objects) {
+      String prefix = object.at("/metadata/generateName").asText("");
+      if (!prefix.isEmpty() && object.at("/metadata/name").asText("").isEmpty()) {
+        String ordinal = uses.merge(prefix, 1, Integer::sum).toString();
+        String head =
+            prefix.substring(0, Math.min(prefix.length(), ChildNames.MAX_LENGTH - NAME_SUFFIX));
+        object
+            .withObject("/metadata")
+            .put("name", head + ChildNames.suffix(NAME_SUFFIX, source, prefix, ordinal));
+      }
+    }
   }
 
   private static long countValues(JsonNode value) {

@@ -9,6 +9,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ApplyResourceTest {
   private static final JsonNode REQUEST =
@@ -21,6 +24,67 @@ class ApplyResourceTest {
         .hasSize(2000);
     assertThatThrownBy(() -> ApplyResource.parseObjects(REQUEST, keys(2001, OBJECT)))
         .hasMessageContainingAll("ConfigMap addons", "more than 2000 objects");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"[@,@]", "\n [\n\t@,\n\t@\n]", "@\n---\n@"})
+  void jsonIsReadAsAnArrayAndAsDocuments(String form) {
+    String object = "{\n\t\"apiVersion\": \"v1\",\n\t\"kind\": \"Pod\", \"kind\": \"Secret\"\n}";
+
+    assertThat(ApplyResource.parseObjects(REQUEST, keys(1, form.replace("@", object))))
+        .extracting(read -> read.path("kind").asText())
+        .containsExactly("Secret", "Secret");
+  }
+
+  @Test
+  void aWrongElementOfAnArrayIsNamed() {
+    assertThatThrownBy(() -> ApplyResource.parseObjects(REQUEST, keys(1, "[{}]")))
+        .hasMessageContaining("[0]: apiVersion is missing");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "a: {b: 1, b: 2} | {\"b\":2}",
+        "'a: {b: 1}\na: {c: 2}' | {\"c\":2}",
+        "a: 0o644 | 420",
+        "a: \"0o644\" | \"0o644\"",
+        "a: [=, =~] | [\"=\",\"=~\"]",
+        "a: !local text | \"text\"",
+        "a:\t1 | 1",
+        "a: \"x\ty\"\t\t# why | \"x\\ty\"",
+        "a: [1,\t2] | [1,2]"
+      })
+  void theOutputOfOtherToolsIsReadAsKubernetesReadsIt(String yaml, String json) {
+    assertThat(ApplyResource.parseObjects(REQUEST, keys(1, OBJECT + yaml)).get(0).get("a"))
+        .hasToString(json);
+  }
+
+  /** The parser reads in pieces, and a piece may end within a character. */
+  @ParameterizedTest
+  @ValueSource(strings = {"", "x"})
+  void aLongTextMayHoldEmojis(String shift) {
+    String text = shift + Character.toString(0x1F680).repeat(2000);
+
+    assertThat(
+            ApplyResource.parseObjects(REQUEST, keys(1, OBJECT + "a: " + text))
+                .get(0)
+                .get("a")
+                .asText())
+        .isEqualTo(text);
+  }
+
+  @Test
+  void aGeneratedNameIsTheSameInEachTry() {
+    String job = "apiVersion: batch/v1\nkind: Job\nmetadata: {generateName: seed-}\n---\n";
+    var objects = ApplyResource.parseObjects(REQUEST, keys(1, job + job));
+
+    assertThat(objects)
+        .isEqualTo(ApplyResource.parseObjects(REQUEST, keys(1, job + job)))
+        .extracting(object -> object.at("/metadata/name").asText())
+        .doesNotHaveDuplicates()
+        .allMatch(name -> name.matches("seed-[a-z0-9]{5}"));
   }
 
   /** Each key stays within the limits of one manifest. */
