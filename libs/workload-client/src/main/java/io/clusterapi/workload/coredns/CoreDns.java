@@ -18,6 +18,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -38,8 +39,9 @@ public final class CoreDns {
   }
 
   /**
-   * Upgrades CoreDNS. Writes nothing if it is up to date or absent. Each step can be repeated, and
-   * leaves a Corefile that the running version can read.
+   * Upgrades CoreDNS. Writes nothing if it is up to date or absent, or if it is the user's own and
+   * no tag is wanted. Each step can be repeated, and leaves a Corefile that the running version can
+   * read.
    *
    * @throws io.clusterapi.workload.coredns.CorefileException when the user has to resolve a problem
    */
@@ -49,7 +51,9 @@ public final class CoreDns {
     Optional<CoreDnsImage> current = image(deployment);
     ConfigMap configMap =
         connection.call("get ConfigMap kube-system/coredns", () -> configMap().get());
-    if (current.isEmpty() || configMap == null) {
+    if (current.isEmpty()
+        || configMap == null
+        || (wanted.dnsTag().isEmpty() && !isFromKubeadm(deployment))) {
       return;
     }
     CoreDnsImage next = current.get().upgraded(wanted);
@@ -79,6 +83,12 @@ public final class CoreDns {
     }
     permitEndpointSlices();
     patch(templatePatch(Optional.of(next), volume, COREFILE));
+  }
+
+  private static boolean isFromKubeadm(Deployment deployment) {
+    Map<String, String> labels = deployment.getMetadata().getLabels();
+    return "kube-dns".equals(labels.get("k8s-app"))
+        && !labels.containsKey("app.kubernetes.io/managed-by");
   }
 
   private static Optional<CoreDnsImage> image(Deployment deployment) {

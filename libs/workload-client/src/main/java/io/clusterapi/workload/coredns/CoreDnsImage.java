@@ -2,6 +2,7 @@ package io.clusterapi.workload.coredns;
 
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * An image of CoreDNS, as {@code repository:tag}.
@@ -11,6 +12,9 @@ import java.util.Set;
  */
 public record CoreDnsImage(String repository, String tag) {
   private static final String OFFICIAL = "registry.k8s.io";
+
+  /** kubeadm's tags have no suffix, and since 1.8 they begin with "v". */
+  private static final Pattern KUBEADM_TAG = Pattern.compile("(v\\d+\\.\\d+|1\\.[0-7])\\.\\d+");
 
   /** The image's names before v1.8.0 and in the old registry, which gets no new images. */
   private static final Set<String> FORMER =
@@ -41,8 +45,8 @@ public record CoreDnsImage(String repository, String tag) {
   }
 
   /**
-   * The image that kubeadm would install, unless the running image is newer or has no version. An
-   * explicit tag overrides kubeadm's choice.
+   * The image that kubeadm would install, unless the running image is newer or has a tag of another
+   * form. An explicit tag overrides kubeadm's choice.
    *
    * @throws CorefileException when the wanted tag is older: the configuration only migrates forward
    */
@@ -60,7 +64,8 @@ public record CoreDnsImage(String repository, String tag) {
     String next = wanted.dnsTag();
     if (next.isEmpty()) {
       next = CoreDnsVersion.tagOf(wanted.kubernetesVersion());
-      if (!version().get().isBefore(CoreDnsVersion.ofTag(next).orElseThrow())) {
+      if (!KUBEADM_TAG.matcher(tag).matches()
+          || !version().get().isBefore(CoreDnsVersion.ofTag(next).orElseThrow())) {
         next = tag;
       }
     }
@@ -83,7 +88,9 @@ public record CoreDnsImage(String repository, String tag) {
       return FORMER.contains(repository) ? OFFICIAL + "/coredns/coredns" : repository;
     }
     String path = given.endsWith("/") ? given.substring(0, given.length() - 1) : given;
-    return path.equals(OFFICIAL) ? OFFICIAL + "/coredns/coredns" : path + "/coredns";
+    return path.equals(OFFICIAL)
+        ? OFFICIAL + "/coredns/coredns"
+        : path + "/" + repository.substring(repository.lastIndexOf('/') + 1);
   }
 
   @Override

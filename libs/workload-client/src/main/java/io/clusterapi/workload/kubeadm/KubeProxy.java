@@ -88,7 +88,9 @@ public final class KubeProxy {
     int tag = current.indexOf(':', name);
     String untagged = tag < 0 ? current : current.substring(0, tag);
     // A version may contain a +, but a tag may not. kubeadm replaces it in the same way.
-    return (repository.isEmpty() ? untagged : repository + "/" + untagged.substring(name))
+    return (repository.isEmpty()
+            ? untagged
+            : repository.replaceFirst("/$", "") + "/" + untagged.substring(name))
         + ":"
         + version.replace('+', '_');
   }

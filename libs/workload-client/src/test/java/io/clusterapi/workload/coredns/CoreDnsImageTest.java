@@ -35,6 +35,10 @@ class CoreDnsImageTest {
     "registry.k8s.io/coredns/coredns:v1.11.3, b.io/k8s, '', '', b.io/k8s/coredns:v1.12.1",
     "registry.k8s.io/coredns/coredns:v1.11.3, b.io, c.io/dns/, '', c.io/dns/coredns:v1.12.1",
     "registry.k8s.io/coredns/coredns:v1.11.3, '', '', v1.12.0, registry.k8s.io/coredns/coredns:v1.12.0",
+    "a.io/dns-fips:v1.11.3, b.io, '', '', b.io/dns-fips:v1.12.1",
+    // kubeadm writes no such tags, so their repositories may lack its next tag.
+    "coredns/coredns:1.12.0, '', '', '', coredns/coredns:1.12.0",
+    "a.io/coredns:v1.11.3-vendor.3, '', '', '', a.io/coredns:v1.11.3-vendor.3",
     // Somebody upgraded it by hand.
     "registry.k8s.io/coredns/coredns:v1.13.1, '', '', '', registry.k8s.io/coredns/coredns:v1.13.1",
     "a.io/coredns:v1.12.1-vendor.3, '', '', '', a.io/coredns:v1.12.1-vendor.3",

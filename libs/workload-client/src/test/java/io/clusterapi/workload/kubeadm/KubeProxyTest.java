@@ -12,6 +12,7 @@ class KubeProxyTest {
     "registry.k8s.io/kube-proxy:v1.35.3, '', v1.35.4, registry.k8s.io/kube-proxy:v1.35.4",
     "localhost:5000/k8s/kube-proxy:v1.35.3, '', v1.35.4, localhost:5000/k8s/kube-proxy:v1.35.4",
     "localhost:5000/kube-proxy, '', v1.35.4, localhost:5000/kube-proxy:v1.35.4",
+    "kube-proxy:v1.35.3, my.io/k8s/, v1.35.4, my.io/k8s/kube-proxy:v1.35.4",
     "kube-proxy:v1.35.3, '', v1.35.4, kube-proxy:v1.35.4",
     "registry.k8s.io/kube-proxy:v1.35.3, my.io:50/k8s, v1.35.4, my.io:50/k8s/kube-proxy:v1.35.4",
     "registry.k8s.io/kube-proxy:v1.35.3, '', v1.35.4+fips, registry.k8s.io/kube-proxy:v1.35.4_fips",

@@ -13,6 +13,7 @@ import io.clusterapi.workload.coredns.CoreDnsImage;
 import io.clusterapi.workload.coredns.CorefileException;
 import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
 
 /** Gives CoreDNS the image and configuration that belong to the control plane's version. */
 @ApplicationScoped
@@ -54,13 +55,12 @@ class UpdateCoreDns implements OperationHandler {
   }
 
   private static ObjectNode withDns(ObjectNode current, String repository, String tag) {
-    if (repository.isEmpty() && tag.isEmpty()) {
-      if (!current.path("dns").isEmpty()) {
-        current.remove("dns");
-      }
+    if (repository.isEmpty() && tag.isEmpty() && current.path("dns").isEmpty()) {
       return current;
     }
-    ObjectNode dns = current.putObject("dns");
+    // The field "disabled" stays: it tells kubeadm that CoreDNS is the user's own.
+    ObjectNode dns =
+        current.withObjectProperty("dns").remove(List.of("imageRepository", "imageTag"));
     if (!repository.isEmpty()) {
       dns.put("imageRepository", repository);
     }

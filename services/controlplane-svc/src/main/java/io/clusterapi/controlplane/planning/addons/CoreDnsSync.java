@@ -22,7 +22,9 @@ public final class CoreDnsSync {
 
   public static void plan(ControlPlaneScope scope) {
     KubeadmControlPlane controlPlane = scope.object();
-    boolean skipped = Metadata.annotations(controlPlane).containsKey(Labels.SKIP_COREDNS);
+    boolean skipped =
+        Metadata.annotations(controlPlane).containsKey(Labels.SKIP_COREDNS)
+            || (isSkippedByKubeadm(controlPlane) && text(controlPlane, CoreDnsSync::tag).isEmpty());
     String hash = hash(controlPlane);
     AppliedSpec written =
         AppliedSpec.collect(UPDATE, skipped ? "" : hash, scope.memory().coreDnsSynced(), scope);
@@ -39,6 +41,14 @@ public final class CoreDnsSync {
     }
     scope.remember(scope.memory().withCoreDnsSynced(written.hash()));
     scope.reportAddOn("CoreDNS", skipped || hash.equals(written.hash()), written.problem());
+  }
+
+  private static boolean isSkippedByKubeadm(KubeadmControlPlane controlPlane) {
+    return Optional.ofNullable(controlPlane.getSpec().kubeadmConfigSpec)
+        .map(spec -> spec.initConfiguration)
+        .map(init -> init.skipPhases)
+        .filter(phases -> phases.contains("addon") || phases.contains("addon/coredns"))
+        .isPresent();
   }
 
   /** Hash of all settings that decide the image. */

@@ -22,6 +22,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is written to a workload cluster's CoreDNS, and in which order, over plain HTTP. */
 class UpdateCoreDnsTest {
@@ -31,6 +33,8 @@ class UpdateCoreDnsTest {
   private String mounted = "Corefile";
   private String corefile = ".:53 {\\n    health\\n}\\n";
   private boolean there = true;
+  private String labels = "{\"k8s-app\":\"kube-dns\"}";
+  private String dns = "{}";
 
   @AfterEach
   void stop() throws Exception {
@@ -50,6 +54,21 @@ class UpdateCoreDnsTest {
         .startsWith("deployments/coredns")
         .contains("registry.k8s.io/coredns/coredns:v1.12.1")
         .doesNotContain("volumes");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"{}", "{\"k8s-app\":\"kube-dns\",\"app.kubernetes.io/managed-by\":\"Helm\"}"})
+  void theUsersOwnCoreDnsChangesOnlyForAnExplicitTag(String ownLabels) throws Exception {
+    labels = ownLabels;
+    dns = "{disabled: true}";
+
+    update("");
+    assertThat(written).isEmpty();
+
+    update("v1.12.0");
+    assertThat(written.get(0)).contains("coredns:v1.12.0");
+    assertThat(written.get(1)).contains("disabled: true", "imageTag");
   }
 
   /** The old version must never read the new configuration, nor the new version the old one. */
@@ -139,8 +158,9 @@ class UpdateCoreDnsTest {
                 case "configmaps/kubeadm-config" ->
                     """
                     {"kind":"ConfigMap","apiVersion":"v1","metadata":{"name":"kubeadm-config",
-                     "namespace":"kube-system"},"data":{"ClusterConfiguration":"dns: {}"}}
-                    """;
+                     "namespace":"kube-system"},"data":{"ClusterConfiguration":"dns: %s"}}
+                    """
+                        .formatted(dns);
                 default -> "";
               };
           if (found.isEmpty()) {
@@ -154,12 +174,12 @@ class UpdateCoreDnsTest {
   private String deployment() {
     return """
         {"apiVersion":"apps/v1","kind":"Deployment",
-         "metadata":{"name":"coredns","namespace":"kube-system"},
+         "metadata":{"name":"coredns","namespace":"kube-system","labels":%s},
          "spec":{"template":{"spec":{"containers":[{"name":"coredns","image":"%s"}],
           "volumes":[{"name":"config-volume","configMap":{"name":"coredns",
            "items":[{"key":"%s","path":"Corefile"}]}}]}}}}
         """
-        .formatted(image, mounted);
+        .formatted(labels, image, mounted);
   }
 
   private static String kubeconfig(int port) {

@@ -7,11 +7,15 @@ import io.clusterapi.controlplane.planning.cluster.Labels;
 import io.clusterapi.loop.plan.OperationIntent;
 import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.bootstrap.InitConfiguration;
+import io.clusterapi.model.bootstrap.KubeadmConfigSpec;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.planning.FixedPoint;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** kube-proxy runs beside the Machines that are replaced, and has to follow them. */
 class KubeProxySyncTest {
@@ -27,6 +31,24 @@ class KubeProxySyncTest {
     assertThat(cluster.done).containsOnlyOnce(KubeProxySync.UPDATE);
     assertThat(cluster.done.indexOf(KubeProxySync.UPDATE))
         .isGreaterThan(cluster.done.indexOf("terminate " + old));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"addon/coredns, false", "addon, false", "addon/kube-proxy, true"})
+  void coreDnsFollowsOnlyIfKubeadmInstalledIt(String skipped, boolean follows) {
+    InitConfiguration init = new InitConfiguration();
+    init.skipPhases = List.of(skipped);
+    cluster.change(
+        spec -> {
+          spec.kubeadmConfigSpec = new KubeadmConfigSpec();
+          spec.kubeadmConfigSpec.initConfiguration = init;
+        });
+    play();
+
+    cluster.change(spec -> spec.version = "v1.35.4");
+    play();
+
+    assertThat(cluster.done.contains(CoreDnsSync.UPDATE)).isEqualTo(follows);
   }
 
   @Test
