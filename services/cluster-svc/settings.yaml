@@ -13,6 +13,7 @@ cluster-svc:
   capi.quota.clusters-per-namespace: The most Clusters in one namespace; see [Quotas](../guide/machines.md#quotas).
   capi.quota.rollout-policies-per-namespace: The most [RolloutPolicies](../guide/rollouts.md) in one namespace.
 Services with a store:
+  capi.workload.allowed-proxies: The [proxies](../guide/configuration.md#proxies) that the kubeconfig of a workload cluster may name, `http://HOST:PORT` or `socks5://HOST:PORT`, separated by commas.
   capi.workload.dns-servers:
     default: the system's
     meaning: DNS servers that know the names of workload API servers, `ADDRESS` or `ADDRESS:PORT`, separated by commas; for a cloud with its own DNS, such as MAAS.

@@ -5,6 +5,7 @@ import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterapi.embedded.test.TunnelProxy;
 import io.clusterapi.workload.api.WorkloadException;
 import io.clusterapi.workload.api.WorkloadSettings;
 import io.clusterapi.workload.etcd.EtcdIdentity;
@@ -29,9 +30,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.assertj.core.util.Throwables;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * An endpoint whose name has three addresses. The first refuses connections. The other two relay to
@@ -50,6 +55,8 @@ class SeveralApiServersTest {
   private final List<HttpServerRequest> nodeWatches = new CopyOnWriteArrayList<>();
   private WorkloadClients clients;
   private int port;
+  private final TunnelProxy proxy = new TunnelProxy();
+  private String proxyUrl = "";
 
   @BeforeEach
   void start() throws Exception {
@@ -79,11 +86,13 @@ class SeveralApiServersTest {
             vertx,
             executor,
             WorkloadSettings.defaults()
+                .withAllowedProxies(List.of(proxy.url("http"), proxy.url("socks5")))
                 .withDnsServers(List.of("127.0.0.1:" + dns.localAddress().port())));
   }
 
   @AfterEach
   void stop() throws Exception {
+    proxy.close();
     executor.shutdownNow();
     get(vertx.close());
   }
@@ -94,6 +103,37 @@ class SeveralApiServersTest {
     try (WorkloadConnection connection = connect(NAME)) {
       assertThat(connection.nodes().list()).isEmpty();
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"http", "socks5"})
+  void aProxyGetsTheNameAndCarriesWatchesAndPortForwards(String scheme) {
+    powerless.addAll(List.of(SECOND, THIRD));
+    proxy.leadTo("127.0.0.10", port);
+    proxyUrl = proxy.urlWithLogin(scheme);
+    try (WorkloadConnection connection = connect(NAME);
+        NodeWatch watch = connection.watchNodes(new KnownNodes())) {
+      await().until(() -> nodeWatches.size() == 1);
+      assertThat(connection.nodes().list()).isEmpty();
+      assertThatThrownBy(() -> connection.apiServerCertificate(6443).readExpiry("cp1"))
+          .isInstanceOf(WorkloadException.class);
+    }
+    assertThat(webSocketHosts).as("a WebSocket, then SPDY").hasSize(2);
+    assertThat(proxy.requested()).containsOnly(NAME + ":" + port);
+    assertFails("other.c1.test", "is for another name");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"http, 403", "socks5, FORBIDDEN"})
+  void aFailingProxyIsNamedWithoutItsPassword(String scheme, String answer) throws Exception {
+    proxyUrl = proxy.urlWithLogin(scheme);
+    assertFails(NAME, proxy.url(scheme) + " answered " + answer);
+
+    proxyUrl = proxyUrl.replace("plane", "other");
+    assertFails(NAME, proxy.url(scheme) + " refuses the login");
+
+    proxy.close();
+    assertFails(NAME, proxy.url(scheme) + " cannot be reached");
   }
 
   @Test
@@ -185,6 +225,15 @@ class SeveralApiServersTest {
     }
   }
 
+  private void assertFails(String name, String message) {
+    try (WorkloadConnection connection = connect(name)) {
+      assertThatThrownBy(() -> connection.nodes().list())
+          .hasMessageContaining(message)
+          .satisfies(
+              failure -> assertThat(Throwables.getStackTrace(failure)).doesNotContain("hunter2"));
+    }
+  }
+
   private WorkloadConnection connect(String name) {
     return connect(name, serving, "");
   }
@@ -197,8 +246,8 @@ class SeveralApiServersTest {
         WorkloadApi.kubeconfig("https://" + name + ":" + port)
             .replace(
                 "insecure-skip-tls-verify: true",
-                "certificate-authority-data: %s, tls-server-name: '%s'"
-                    .formatted(authority, serverName)));
+                "certificate-authority-data: %s, tls-server-name: '%s', proxy-url: '%s'"
+                    .formatted(authority, serverName, proxyUrl)));
   }
 
   private void relay(String address, NetSocket client, NetClient upstream) {

@@ -25,6 +25,9 @@ import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Optional;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /** The client of the container engine and the drivers over it. */
 @Dependent
@@ -65,9 +68,15 @@ public class DockerBeans {
       DockerSettingsMapping settings,
       BootstrapData bootstrap,
       ServiceClient services,
-      Vertx vertx) {
+      Vertx vertx,
+      @ConfigProperty(name = "capi.workload.allowed-proxies")
+          Optional<List<String>> allowedProxies) {
     var blocking = Infrastructure.getDefaultWorkerPool();
-    WorkloadClients workloads = new WorkloadClients(vertx, blocking, WorkloadSettings.defaults());
+    WorkloadClients workloads =
+        new WorkloadClients(
+            vertx,
+            blocking,
+            WorkloadSettings.defaults().withAllowedProxies(allowedProxies.orElse(List.of())));
     return new PartDrivers(
         DockerDrivers.all(
             engine,

@@ -5,12 +5,14 @@ import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterapi.embedded.test.TunnelProxy;
 import io.clusterapi.simulator.machine.Machine;
 import io.clusterapi.simulator.workload.etcd.EtcdCluster;
 import io.clusterapi.simulator.workload.etcd.EtcdStorage.Contents;
 import io.clusterapi.simulator.workload.etcd.EtcdStorage.SnapshotFault;
 import io.clusterapi.simulator.workload.pki.TlsIdentity;
 import io.clusterapi.workload.WorkloadClients;
+import io.clusterapi.workload.WorkloadConnection;
 import io.clusterapi.workload.api.WorkloadException;
 import io.clusterapi.workload.api.WorkloadSettings;
 import io.clusterapi.workload.etcd.Etcd;
@@ -20,6 +22,7 @@ import io.clusterapi.workload.etcd.SnapshotStream;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.URI;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Duration;
@@ -73,6 +76,30 @@ class EtcdStorageTest {
       assertThat(snapshot.revision()).isEqualTo(simulated.revision());
       assertThat(Arrays.copyOfRange(file, 2 * MIB, file.length))
           .isEqualTo(MessageDigest.getInstance("SHA-256").digest(Arrays.copyOf(file, 2 * MIB)));
+    }
+  }
+
+  @Test
+  void aProxyCarriesTheTunnelsToEtcdAndToAnApiServer() throws Exception {
+    try (TunnelProxy proxy = new TunnelProxy()) {
+      URI server = URI.create("https://" + cloud.endpoint());
+      proxy.leadTo(server.getHost(), server.getPort());
+      clients =
+          WorkloadClients.create(settings(PATIENCE).withAllowedProxies(List.of(proxy.url("http"))));
+      WorkloadConnection connection =
+          clients.connect(
+              "default/c1",
+              cloud
+                  .kubeconfig()
+                  .replace(
+                      "{server:", "{proxy-url: '" + proxy.urlWithLogin("http") + "', server:"));
+
+      try (SnapshotStream snapshot = etcd(connection).snapshot(nodes)) {
+        assertThat(snapshot.readAllBytes()).hasSizeGreaterThan(MIB);
+      }
+      assertThat(proxy.requested()).isNotEmpty();
+      connection.survey(6443, PATIENCE).readUsage(nodes.get(0));
+      assertThat(proxy.requested()).as("no local end of a tunnel").containsOnly(cloud.endpoint());
     }
   }
 
@@ -135,12 +162,17 @@ class EtcdStorageTest {
   }
 
   private Etcd connect(Duration callTimeout) {
-    clients =
-        WorkloadClients.create(
-            new WorkloadSettings(PATIENCE, PATIENCE, PATIENCE, callTimeout, PATIENCE, List.of()));
+    clients = WorkloadClients.create(settings(callTimeout));
+    return etcd(clients.connect("default/c1", cloud.kubeconfig()));
+  }
+
+  private static WorkloadSettings settings(Duration callTimeout) {
+    return new WorkloadSettings(PATIENCE, PATIENCE, PATIENCE, callTimeout, PATIENCE, List.of());
+  }
+
+  private Etcd etcd(WorkloadConnection connection) {
     TlsIdentity user = cloud.pki.etcd().authority().client("capi", null);
-    return clients
-        .connect("default/c1", cloud.kubeconfig())
-        .etcd(new EtcdIdentity(cloud.pki.etcd().certificate(), user.certificate(), user.key()));
+    return connection.etcd(
+        new EtcdIdentity(cloud.pki.etcd().certificate(), user.certificate(), user.key()));
   }
 }

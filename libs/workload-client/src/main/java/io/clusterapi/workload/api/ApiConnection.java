@@ -56,6 +56,7 @@ public final class ApiConnection implements AutoCloseable {
         new EndpointClient(
             vertx,
             server.getHost(),
+            kubeconfig.proxy(),
             MultiplexedHttp.options(
                 server.getProtocol().equals("https"),
                 kubeconfig.tls(),
@@ -77,7 +78,12 @@ public final class ApiConnection implements AutoCloseable {
       Executor executor,
       WorkloadSettings settings) {
     try {
-      return new ApiConnection(cluster, Kubeconfig.parse(kubeconfig), vertx, executor, settings);
+      return new ApiConnection(
+          cluster,
+          Kubeconfig.parse(kubeconfig, settings.allowedProxies()),
+          vertx,
+          executor,
+          settings);
     } catch (WorkloadException refused) {
       throw refused;
     } catch (MalformedURLException | RuntimeException unusable) {

@@ -26,6 +26,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -44,6 +45,7 @@ final class EndpointClient {
 
   private final Vertx vertx;
   private final String host;
+  private final Optional<WorkloadProxy> proxy;
   private final Set<HttpConnection> http2Connections = ConcurrentHashMap.newKeySet();
   private final HttpClientOptions options;
   private volatile HttpClient client;
@@ -55,10 +57,12 @@ final class EndpointClient {
   /**
    * @param host a name or an IP address, as in the kubeconfig's URL
    */
-  EndpointClient(Vertx vertx, String host, HttpClientOptions options) {
+  EndpointClient(
+      Vertx vertx, String host, Optional<WorkloadProxy> proxy, HttpClientOptions options) {
     this.vertx = vertx;
     this.host = host;
-    this.options = options;
+    this.proxy = proxy;
+    this.options = options.setProxyOptions(proxy.map(WorkloadProxy::toVertx).orElse(null));
     this.client = vertx.createHttpClient(options);
   }
 
@@ -75,7 +79,7 @@ final class EndpointClient {
             Proxy.newProxyInstance(
                 HttpClient.class.getClassLoader(),
                 new Class<?>[] {HttpClient.class},
-                (proxy, method, arguments) -> dispatch(method, arguments));
+                (self, method, arguments) -> dispatch(method, arguments));
       }
     };
   }
@@ -110,7 +114,7 @@ final class EndpointClient {
 
   /** The server behind the local port must have a certificate for the endpoint too. */
   void readThrough(int localPort, RequestOptions request, BoundedRead read) {
-    HttpClient tunnelled = createHttp1Client();
+    HttpClient tunnelled = vertx.createHttpClient(http1Options().setProxyOptions(null));
     try {
       read.await(
           vertx,
@@ -123,9 +127,10 @@ final class EndpointClient {
     }
   }
 
-  private synchronized HttpClient createHttp1Client() {
-    return vertx.createHttpClient(
-        new HttpClientOptions(options).setProtocolVersion(HttpVersion.HTTP_1_1).setUseAlpn(false));
+  private synchronized HttpClientOptions http1Options() {
+    return new HttpClientOptions(options)
+        .setProtocolVersion(HttpVersion.HTTP_1_1)
+        .setUseAlpn(false);
   }
 
   /** Nothing is sent before the future completes, so a write never reaches two servers. */
@@ -164,7 +169,7 @@ final class EndpointClient {
       return Future.failedFuture("the connection is closed");
     }
     if (upgrades == null) {
-      upgrades = createHttp1Client();
+      upgrades = vertx.createHttpClient(http1Options());
     }
     return openRequest(() -> upgrades, request)
         .compose(opened -> opened.exceptionHandler(reportedByTheFuture -> {}).connect())
@@ -181,6 +186,9 @@ final class EndpointClient {
   private <T> Future<T> connect(Function<String, Future<T>> connector, Consumer<T> closer) {
     return new AddressRace<>(vertx, this::resolve, connector, closer)
         .start(lastGoodAddress)
+        .recover(
+            failure ->
+                Future.failedFuture(proxy.map(used -> used.explain(failure)).orElse(failure)))
         .map(
             winner -> {
               lastGoodAddress = winner.address();
@@ -189,7 +197,8 @@ final class EndpointClient {
   }
 
   private Future<List<String>> resolve() {
-    if (!isName(host)) {
+    // A proxy looks the name up, since often only its own network knows it.
+    if (!isName(host) || proxy.isPresent()) {
       return Future.succeededFuture(List.of(host));
     }
     Promise<List<InetSocketAddress>> resolved = Promise.promise();

@@ -25,7 +25,8 @@ import javax.net.ssl.SSLContext;
  *
  * @param serverName the name that the certificate must have, if that is not the server's host
  */
-record Kubeconfig(Login login, Optional<String> serverName, SSLContext tls) {
+record Kubeconfig(
+    Login login, Optional<String> serverName, SSLContext tls, Optional<WorkloadProxy> proxy) {
   /**
    * What each request needs.
    *
@@ -69,7 +70,7 @@ record Kubeconfig(Login login, Optional<String> serverName, SSLContext tls) {
   /**
    * @throws WorkloadException saying which field is missing or not allowed, never its value
    */
-  static Kubeconfig parse(String text) {
+  static Kubeconfig parse(String text, List<String> allowedProxies) {
     Config kubeconfig = read(text);
     Context context = currentContext(kubeconfig);
     Cluster cluster = cluster(kubeconfig, context.getCluster());
@@ -82,7 +83,10 @@ record Kubeconfig(Login login, Optional<String> serverName, SSLContext tls) {
             pem(cluster.getCertificateAuthorityData()),
             Boolean.TRUE.equals(cluster.getInsecureSkipTlsVerify()),
             pem(user.getClientCertificateData()),
-            pem(user.getClientKeyData())));
+            pem(user.getClientKeyData())),
+        Optional.ofNullable(cluster.getProxyUrl())
+            .filter(Kubeconfig::present)
+            .map(proxy -> WorkloadProxy.require(proxy, url(cluster), allowedProxies)));
   }
 
   private static String url(Cluster cluster) {
@@ -168,7 +172,6 @@ record Kubeconfig(Login login, Optional<String> serverName, SSLContext tls) {
         present(cluster.getTlsServerName()) && !cluster.getTlsServerName().equals(SERVER_NAME),
         "this cluster.tls-server-name",
         "the name " + SERVER_NAME + ", or a server address that is in the certificate");
-    refuseIf(present(cluster.getProxyUrl()), "cluster.proxy-url", "a directly reachable server");
   }
 
   private static void refuseIf(boolean found, String field, String instead) {

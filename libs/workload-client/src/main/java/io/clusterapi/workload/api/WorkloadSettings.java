@@ -13,6 +13,7 @@ import java.util.List;
  * @param evictionBudget all evictions of one drain pass
  * @param dnsServers asked for the addresses of API servers, {@code address} or {@code
  *     address:port}; empty for the system's
+ * @param allowedProxies the proxies that a kubeconfig may name, as URLs without a login
  */
 public record WorkloadSettings(
     Duration requestTimeout,
@@ -20,9 +21,29 @@ public record WorkloadSettings(
     Duration etcdDialTimeout,
     Duration etcdCallTimeout,
     Duration evictionBudget,
-    List<String> dnsServers) {
+    List<String> dnsServers,
+    List<String> allowedProxies) {
   public WorkloadSettings {
     dnsServers = List.copyOf(dnsServers);
+    allowedProxies = allowedProxies.stream().map(WorkloadProxy::normalize).toList();
+  }
+
+  /** Settings that allow no proxy. */
+  public WorkloadSettings(
+      Duration requestTimeout,
+      Duration probeTimeout,
+      Duration etcdDialTimeout,
+      Duration etcdCallTimeout,
+      Duration evictionBudget,
+      List<String> dnsServers) {
+    this(
+        requestTimeout,
+        probeTimeout,
+        etcdDialTimeout,
+        etcdCallTimeout,
+        evictionBudget,
+        dnsServers,
+        List.of());
   }
 
   public static WorkloadSettings defaults() {
@@ -38,6 +59,24 @@ public record WorkloadSettings(
   /** A copy with other DNS servers. */
   public WorkloadSettings withDnsServers(List<String> servers) {
     return new WorkloadSettings(
-        requestTimeout, probeTimeout, etcdDialTimeout, etcdCallTimeout, evictionBudget, servers);
+        requestTimeout,
+        probeTimeout,
+        etcdDialTimeout,
+        etcdCallTimeout,
+        evictionBudget,
+        servers,
+        allowedProxies);
+  }
+
+  /** A copy that allows these proxies. */
+  public WorkloadSettings withAllowedProxies(List<String> proxies) {
+    return new WorkloadSettings(
+        requestTimeout,
+        probeTimeout,
+        etcdDialTimeout,
+        etcdCallTimeout,
+        evictionBudget,
+        dnsServers,
+        proxies);
   }
 }

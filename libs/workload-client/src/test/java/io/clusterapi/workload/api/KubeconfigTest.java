@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterapi.workload.WorkloadApi;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,8 +18,7 @@ class KubeconfigTest {
   @Test
   void theCurrentContextDecidesServerAndUser() {
     var config =
-        Kubeconfig.parse(
-                GOOD.replace("clusters: [", "clusters: [{name: other, cluster: {server: x}}, "))
+        parse(GOOD.replace("clusters: [", "clusters: [{name: other, cluster: {server: x}}, "))
             .login()
             .config(WorkloadSettings.defaults());
 
@@ -38,7 +38,7 @@ class KubeconfigTest {
                 + proof
                 + "\"], interactiveMode: Never}}");
 
-    assertThatThrownBy(() -> Kubeconfig.parse(evil))
+    assertThatThrownBy(() -> parse(evil))
         .isInstanceOf(WorkloadException.class)
         .hasMessageStartingWith("user.exec is not allowed");
     assertThat(Files.exists(proof)).isFalse();
@@ -52,7 +52,7 @@ class KubeconfigTest {
     "{auth-provider: {name: oidc}}, user.auth-provider"
   })
   void filesOfThisMachineAreNeverRead(String user, String field) {
-    assertThatThrownBy(() -> Kubeconfig.parse(GOOD.replace("{token: t}", user)))
+    assertThatThrownBy(() -> parse(GOOD.replace("{token: t}", user)))
         .hasMessageStartingWith(field + " is not allowed");
   }
 
@@ -66,15 +66,19 @@ class KubeconfigTest {
         "cluster: c1,|cluster: none,|cluster is not in clusters"
       })
   void whatIsMissingIsNamed(String from, String to, String message) {
-    assertThatThrownBy(() -> Kubeconfig.parse(GOOD.replace(from, to)))
+    assertThatThrownBy(() -> parse(GOOD.replace(from, to)))
         .isInstanceOf(WorkloadException.class)
         .hasMessageContaining(message);
   }
 
   @Test
   void anUnreadableKubeconfigIsNotQuoted() {
-    assertThatThrownBy(() -> Kubeconfig.parse("token: [topsecret"))
+    assertThatThrownBy(() -> parse("token: [topsecret"))
         .hasMessageNotContaining("topsecret")
         .hasNoCause();
+  }
+
+  private static Kubeconfig parse(String text) {
+    return Kubeconfig.parse(text, List.of());
   }
 }

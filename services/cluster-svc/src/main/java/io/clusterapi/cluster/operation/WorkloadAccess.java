@@ -29,13 +29,17 @@ class WorkloadAccess {
   WorkloadAccess(
       ServiceClient secrets,
       Vertx vertx,
-      @ConfigProperty(name = "capi.workload.dns-servers") Optional<List<String>> dnsServers) {
+      @ConfigProperty(name = "capi.workload.dns-servers") Optional<List<String>> dnsServers,
+      @ConfigProperty(name = "capi.workload.allowed-proxies")
+          Optional<List<String>> allowedProxies) {
     this.secrets = secrets;
     this.clients =
         new WorkloadClients(
             vertx,
             Infrastructure.getDefaultWorkerPool(),
-            WorkloadSettings.defaults().withDnsServers(dnsServers.orElse(List.of())));
+            WorkloadSettings.defaults()
+                .withDnsServers(dnsServers.orElse(List.of()))
+                .withAllowedProxies(allowedProxies.orElse(List.of())));
   }
 
   /** Runs the work on a thread that may block. The cluster's failures count as transient. */

@@ -74,6 +74,7 @@ class Links implements WatchRequestListener {
       MeterRegistry metrics,
       @ConfigProperty(name = "capi.workload.threads", defaultValue = "8") int threads,
       @ConfigProperty(name = "capi.workload.dns-servers") Optional<List<String>> dnsServers,
+      @ConfigProperty(name = "capi.workload.allowed-proxies") Optional<List<String>> allowedProxies,
       @ConfigProperty(name = "capi.workload.probe-interval", defaultValue = "10S")
           Duration probeInterval,
       @ConfigProperty(name = "capi.workload.probe-interval-steady", defaultValue = "30S")
@@ -102,7 +103,9 @@ class Links implements WatchRequestListener {
         new WorkloadClients(
             vertx,
             workers,
-            WorkloadSettings.defaults().withDnsServers(dnsServers.orElse(List.of())));
+            WorkloadSettings.defaults()
+                .withDnsServers(dnsServers.orElse(List.of()))
+                .withAllowedProxies(allowedProxies.orElse(List.of())));
     this.turns = new LinkTurns(Timers.of(vertx));
     Gauge.builder("capi.links.waiting", turns::size)
         .description(

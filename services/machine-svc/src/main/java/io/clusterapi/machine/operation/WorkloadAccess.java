@@ -39,13 +39,17 @@ public class WorkloadAccess {
   public WorkloadAccess(
       ServiceClient secrets,
       Vertx vertx,
-      @ConfigProperty(name = "capi.workload.dns-servers") Optional<List<String>> dnsServers) {
+      @ConfigProperty(name = "capi.workload.dns-servers") Optional<List<String>> dnsServers,
+      @ConfigProperty(name = "capi.workload.allowed-proxies")
+          Optional<List<String>> allowedProxies) {
     this.secrets = secrets;
     this.clients =
         new WorkloadClients(
             vertx,
             Infrastructure.getDefaultWorkerPool(),
-            WorkloadSettings.defaults().withDnsServers(dnsServers.orElse(List.of())));
+            WorkloadSettings.defaults()
+                .withDnsServers(dnsServers.orElse(List.of()))
+                .withAllowedProxies(allowedProxies.orElse(List.of())));
     this.visits = new Visits(clients, Infrastructure.getDefaultWorkerPool());
   }
 

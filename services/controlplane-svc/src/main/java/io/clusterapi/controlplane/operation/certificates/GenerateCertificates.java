@@ -28,7 +28,8 @@ class GenerateCertificates extends KeyOperation {
   }
 
   @Override
-  OperationResult generate(Request request, ClusterCertificates existing) {
+  OperationResult generate(Request request, OwnSecrets.Access stored) {
+    ClusterCertificates existing = stored.certificates();
     try {
 
       List<HasMetadata> made = new ArrayList<>();

@@ -6,13 +6,13 @@ import io.clusterapi.controlplane.operation.cluster.OwnSecrets;
 import io.clusterapi.controlplane.operation.cluster.Request;
 import io.clusterapi.controlplane.pki.AdminKubeconfig;
 import io.clusterapi.controlplane.pki.CertificatePurpose;
-import io.clusterapi.controlplane.pki.ClusterCertificates;
 import io.clusterapi.controlplane.pki.ClusterSecrets;
 import io.clusterapi.controlplane.pki.Credentials;
 import io.clusterapi.controlplane.pki.KeyAlgorithm;
 import io.clusterapi.controlplane.planning.certificates.KubeconfigUpkeep;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.operation.OperationResult;
+import io.clusterapi.workload.api.KubeconfigProxy;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.util.List;
@@ -30,10 +30,11 @@ class IssueKubeconfig extends KeyOperation {
   }
 
   @Override
-  OperationResult generate(Request request, ClusterCertificates certificates) {
+  OperationResult generate(Request request, OwnSecrets.Access stored) {
     try {
       Credentials authority =
-          certificates
+          stored
+              .certificates()
               .get(CertificatePurpose.CLUSTER_CA)
               .orElseThrow(() -> new PkiException("tls.crt: the Secret does not exist"));
       String kubeconfig =
@@ -47,7 +48,10 @@ class IssueKubeconfig extends KeyOperation {
               clock.instant(),
               keys.random());
       return new OperationResult(
-          "{}", List.of(ClusterSecrets.kubeconfig(request.scope(), kubeconfig)));
+          "{}",
+          List.of(
+              ClusterSecrets.kubeconfig(
+                  request.scope(), KubeconfigProxy.carryOver(stored.kubeconfig(), kubeconfig))));
     } catch (PkiException | IllegalArgumentException e) {
       throw OperationFailure.terminal(
           "KubeconfigFailed",

@@ -3,7 +3,6 @@ package io.clusterapi.controlplane.operation.certificates;
 import io.clusterapi.controlplane.operation.cluster.Keys;
 import io.clusterapi.controlplane.operation.cluster.OwnSecrets;
 import io.clusterapi.controlplane.operation.cluster.Request;
-import io.clusterapi.controlplane.pki.ClusterCertificates;
 import io.clusterapi.loop.operation.OperationHandler;
 import io.clusterapi.loop.operation.OperationResult;
 import io.clusterapi.loop.operation.OperationTry;
@@ -23,7 +22,7 @@ abstract class KeyOperation implements OperationHandler {
     this.clock = clock;
   }
 
-  abstract OperationResult generate(Request request, ClusterCertificates certificates);
+  abstract OperationResult generate(Request request, OwnSecrets.Access stored);
 
   @Override
   public int atOnce() {
@@ -34,8 +33,8 @@ abstract class KeyOperation implements OperationHandler {
   public Uni<OperationResult> run(OperationTry attempt) {
     Request request = Request.of(attempt);
     return secrets
-        .certificates(request.namespace(), request.cluster())
+        .access(request.namespace(), request.cluster())
         .emitOn(Infrastructure.getDefaultWorkerPool())
-        .map(certificates -> generate(request, certificates));
+        .map(stored -> generate(request, stored));
   }
 }

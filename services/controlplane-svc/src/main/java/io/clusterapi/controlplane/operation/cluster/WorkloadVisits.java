@@ -86,12 +86,16 @@ public class WorkloadVisits {
       Keys keys,
       Clock clock,
       Vertx vertx,
-      @ConfigProperty(name = "capi.workload.dns-servers") Optional<List<String>> dnsServers) {
+      @ConfigProperty(name = "capi.workload.dns-servers") Optional<List<String>> dnsServers,
+      @ConfigProperty(name = "capi.workload.allowed-proxies")
+          Optional<List<String>> allowedProxies) {
     this.clients =
         new WorkloadClients(
             vertx,
             Infrastructure.getDefaultWorkerPool(),
-            WorkloadSettings.defaults().withDnsServers(dnsServers.orElse(List.of())));
+            WorkloadSettings.defaults()
+                .withDnsServers(dnsServers.orElse(List.of()))
+                .withAllowedProxies(allowedProxies.orElse(List.of())));
     this.visits = new Visits(clients, Infrastructure.getDefaultWorkerPool());
     this.secrets = secrets;
     this.keys = keys;
