@@ -81,14 +81,18 @@ public class AwsBeans {
       ServiceClient secrets,
       ResourceStore store,
       Vertx vertx,
-      @ConfigProperty(name = "capi.workload.dns-servers") Optional<List<String>> dnsServers) {
+      @ConfigProperty(name = "capi.workload.dns-servers") Optional<List<String>> dnsServers,
+      @ConfigProperty(name = "capi.workload.allowed-proxies")
+          Optional<List<String>> allowedProxies) {
     AwsCalls calls = new AwsCalls(clients, limiter);
     Executor blocking = Infrastructure.getDefaultExecutor();
     WorkloadClients workloads =
         new WorkloadClients(
             vertx,
             Infrastructure.getDefaultWorkerPool(),
-            WorkloadSettings.defaults().withDnsServers(dnsServers.orElse(List.of())));
+            WorkloadSettings.defaults()
+                .withDnsServers(dnsServers.orElse(List.of()))
+                .withAllowedProxies(allowedProxies.orElse(List.of())));
     List<PartDriver> all =
         new ArrayList<>(
             AwsDrivers.all(calls, bootstrap, blocking, new SteadyClock(Clock.systemUTC())));

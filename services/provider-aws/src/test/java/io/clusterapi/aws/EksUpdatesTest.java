@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.eks.model.Cluster;
@@ -71,6 +72,26 @@ class EksUpdatesTest extends OnEks {
     untilSaid(run, "UpdateClusterVersion 1.37 for spec.version", "Unsupported");
     assertThat(plane(run).getStatus().version).isEqualTo("v1.36.0");
     run.delete();
+  }
+
+  @Test
+  void aRenewedTokenKeepsTheUsersProxy() {
+    ProviderRun run =
+        provisioned(EksFixture.controlPlane("demo", "tokenMethod: aws-cli"), AwsFixture.template());
+    var secrets = run.surroundings().secrets();
+    var edited = secrets.secret("default", "demo-kubeconfig").await().indefinitely().orElseThrow();
+    String kubeconfig = "clusters: [{cluster: {proxy-url: 'http://proxy.test:1'}}]";
+    edited.setData(
+        Map.of(
+            "value",
+            Base64.getEncoder().encodeToString(kubeconfig.getBytes(StandardCharsets.UTF_8))));
+    secrets.write(edited).await().indefinitely();
+
+    run.until(
+        "the next token is written",
+        () -> secret(run, "demo-kubeconfig").orElseThrow().contains("k8s-aws-v1"));
+
+    assertThat(secret(run, "demo-kubeconfig").orElseThrow()).contains("http://proxy.test:1");
   }
 
   @Test

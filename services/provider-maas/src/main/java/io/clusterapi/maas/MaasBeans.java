@@ -61,12 +61,16 @@ public class MaasBeans {
       BootstrapData bootstrap,
       ServiceClient secrets,
       Vertx vertx,
-      @ConfigProperty(name = "capi.workload.dns-servers") Optional<List<String>> dnsServers) {
+      @ConfigProperty(name = "capi.workload.dns-servers") Optional<List<String>> dnsServers,
+      @ConfigProperty(name = "capi.workload.allowed-proxies")
+          Optional<List<String>> allowedProxies) {
     WorkloadClients workloads =
         new WorkloadClients(
             vertx,
             Infrastructure.getDefaultWorkerPool(),
-            WorkloadSettings.defaults().withDnsServers(dnsServers.orElse(List.of())));
+            WorkloadSettings.defaults()
+                .withDnsServers(dnsServers.orElse(List.of()))
+                .withAllowedProxies(allowedProxies.orElse(List.of())));
     return new PartDrivers(
         MaasDrivers.all(
             client,

@@ -49,6 +49,11 @@ public abstract class SecretDriver implements PartDriver {
 
   protected abstract Uni<Contents> generate(PartTry attempt);
 
+  /** Adds to new contents the user's edits of the stored Secret that must stay. */
+  protected Contents keepEdits(Optional<Secret> stored, Contents generated) {
+    return generated;
+  }
+
   @Override
   public final Uniqueness uniqueness() {
     return Uniqueness.NAME;
@@ -83,7 +88,7 @@ public abstract class SecretDriver implements PartDriver {
                       .flatMap(
                           contents ->
                               secrets
-                                  .write(build(attempt, name, found, contents))
+                                  .write(build(attempt, name, found, keepEdits(found, contents)))
                                   .map(
                                       written -> {
                                         if (!written) {

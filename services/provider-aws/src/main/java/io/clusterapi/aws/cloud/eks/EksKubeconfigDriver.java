@@ -14,11 +14,15 @@ import io.clusterapi.provider.driver.Recent;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.secret.SecretDriver;
 import io.clusterapi.provider.secret.SecretStore;
+import io.clusterapi.workload.api.KubeconfigProxy;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.smallrye.mutiny.Uni;
 import java.time.Clock;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** A kubeconfig of an EKS cluster: with a token for the services, or with a program for users. */
@@ -75,6 +79,14 @@ final class EksKubeconfigDriver extends SecretDriver {
                     Map.of(
                         EksParams.RENEW_AT,
                         Long.toString(clock.instant().plus(token.renewAfter()).toEpochMilli()))));
+  }
+
+  @Override
+  protected Contents keepEdits(Optional<Secret> stored, Contents generated) {
+    Map<String, String> values = new HashMap<>(generated.values());
+    values.replaceAll(
+        (key, text) -> key.equals(TOKEN_FILE) ? text : KubeconfigProxy.carryOver(stored, text));
+    return new Contents(values, generated.attributes());
   }
 
   /**
