@@ -19,6 +19,8 @@ import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.operation.OperationHandler;
 import io.clusterapi.loop.operation.OperationResult;
 import io.clusterapi.loop.operation.OperationTry;
+import io.clusterapi.workload.api.KubeconfigProxy;
+import io.clusterapi.workload.api.WorkloadException;
 import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.io.IOException;
@@ -69,7 +71,6 @@ class SucceedOriginal implements OperationHandler {
   @Override
   public Uni<OperationResult> run(OperationTry attempt) {
     Request request = Request.of(attempt);
-    Probe probe = (endpoint, authority) -> answers(request, endpoint, authority);
     return secrets
         .access(request.namespace(), request.cluster())
         .flatMap(
@@ -77,9 +78,16 @@ class SucceedOriginal implements OperationHandler {
                 stores.with(
                     request.namespace(),
                     request.text("store"),
-                    archive -> succeed(request, own, archive, probe)))
+                    archive ->
+                        succeed(
+                            request,
+                            own,
+                            archive,
+                            (endpoint, authority) -> answers(request, own, endpoint, authority))))
         .onFailure(PkiException.class)
-        .transform(e -> OperationFailure.terminal("CertificatesUnusable", e.getMessage()));
+        .transform(e -> OperationFailure.terminal("CertificatesUnusable", e.getMessage()))
+        .onFailure(WorkloadException.class)
+        .transform(e -> OperationFailure.transientProblem(e.problem().name(), e.getMessage(), e));
   }
 
   static OperationResult succeed(
@@ -169,7 +177,9 @@ class SucceedOriginal implements OperationHandler {
             .equals(Optional.of("https://" + endpoint));
   }
 
-  private boolean answers(Request request, String endpoint, Credentials authority) {
+  /** The original may live behind the same proxy as its successor, so both routes are tried. */
+  private boolean answers(
+      Request request, OwnSecrets.Access own, String endpoint, Credentials authority) {
     return SERVER_NAMES.stream()
         .map(
             name ->
@@ -182,6 +192,9 @@ class SucceedOriginal implements OperationHandler {
                     keys,
                     clock.instant(),
                     keys.random()))
+        .flatMap(
+            direct ->
+                Stream.of(direct, KubeconfigProxy.carryOver(own.kubeconfig(), direct)).distinct())
         .anyMatch(kubeconfig -> workload.answers(request, kubeconfig));
   }
 }
