@@ -32,6 +32,8 @@ public final class TunnelProxy implements AutoCloseable {
   public TunnelProxy() {
     try {
       listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+      // The simulation can schedule only an accept that has a time limit.
+      listener.setSoTimeout(Integer.MAX_VALUE);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
