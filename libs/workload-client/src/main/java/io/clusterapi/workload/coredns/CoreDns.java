@@ -51,6 +51,13 @@ public final class CoreDns {
     Optional<CoreDnsImage> current = image(deployment);
     ConfigMap configMap =
         connection.call("get ConfigMap kube-system/coredns", () -> configMap().get());
+    if (deployment != null
+        && configMap != null
+        && current.isEmpty()
+        && !wanted.dnsTag().isEmpty()) {
+      throw new CorefileException(
+          "Deployment kube-system/coredns has no container coredns; rename its container, or leave clusterConfiguration.dns.imageTag out");
+    }
     if (current.isEmpty()
         || configMap == null
         || (wanted.dnsTag().isEmpty() && !isFromKubeadm(deployment))) {

@@ -78,18 +78,20 @@ public record CoreDnsImage(String repository, String tag) {
               + tag
               + ": it cannot go back; set that tag or a newer one");
     }
-    return new CoreDnsImage(repository(wanted), next);
+    return new CoreDnsImage(repository(wanted, target.get()), next);
   }
 
-  private String repository(Wanted wanted) {
+  private String repository(Wanted wanted, CoreDnsVersion version) {
+    String officialName =
+        version.isBefore(new CoreDnsVersion(1, 8, 0)) ? "/coredns" : "/coredns/coredns";
     String given =
         wanted.dnsRepository().isEmpty() ? wanted.imageRepository() : wanted.dnsRepository();
     if (given.isEmpty()) {
-      return FORMER.contains(repository) ? OFFICIAL + "/coredns/coredns" : repository;
+      return FORMER.contains(repository) ? OFFICIAL + officialName : repository;
     }
     String path = given.endsWith("/") ? given.substring(0, given.length() - 1) : given;
-    return path.equals(OFFICIAL)
-        ? OFFICIAL + "/coredns/coredns"
+    return path.equals(OFFICIAL) || path.equals("k8s.gcr.io")
+        ? path + officialName
         : path + "/" + repository.substring(repository.lastIndexOf('/') + 1);
   }
 

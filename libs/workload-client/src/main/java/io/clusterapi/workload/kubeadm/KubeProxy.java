@@ -3,6 +3,7 @@ package io.clusterapi.workload.kubeadm;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.workload.api.ApiConnection;
+import io.clusterapi.workload.api.WorkloadException;
 import io.clusterapi.workload.apply.SystemObjects;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
@@ -21,6 +22,8 @@ public final class KubeProxy {
 
   /** On the Pods' template. kube-proxy reads its kubeconfig only when it starts. */
   private static final String ENDPOINT = "operations.clusterapi.io/endpoint";
+
+  private static final Pattern REPOSITORY = Pattern.compile("[\\w.:\\[\\]-]+(/[a-z0-9._/-]*)?");
 
   private static final Pattern SERVER =
       Pattern.compile(
@@ -83,6 +86,13 @@ public final class KubeProxy {
     // The digest of another version is unknown here, so the user has to change a pinned image.
     if (current.contains("@")) {
       return current;
+    }
+    if (!repository.isEmpty()
+        && (repository.contains("//") || !REPOSITORY.matcher(repository).matches())) {
+      throw new WorkloadException(
+          WorkloadException.Problem.OTHER,
+          "clusterConfiguration.imageRepository is %s, from which no Node can pull kube-proxy; write it as HOST[:PORT][/PATH]"
+              .formatted(repository));
     }
     int name = current.lastIndexOf('/') + 1;
     int tag = current.indexOf(':', name);

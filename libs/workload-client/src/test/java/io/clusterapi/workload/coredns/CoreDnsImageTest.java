@@ -39,6 +39,9 @@ class CoreDnsImageTest {
     // kubeadm writes no such tags, so their repositories may lack its next tag.
     "coredns/coredns:1.12.0, '', '', '', coredns/coredns:1.12.0",
     "a.io/coredns:v1.11.3-vendor.3, '', '', '', a.io/coredns:v1.11.3-vendor.3",
+    // The official registries have the longer name only from 1.8.
+    "registry.k8s.io/coredns:1.6.9, '', '', 1.7.1, registry.k8s.io/coredns:1.7.1",
+    "k8s.gcr.io/coredns/coredns:v1.8.6, k8s.gcr.io, '', v1.9.3, k8s.gcr.io/coredns/coredns:v1.9.3",
     // Somebody upgraded it by hand.
     "registry.k8s.io/coredns/coredns:v1.13.1, '', '', '', registry.k8s.io/coredns/coredns:v1.13.1",
     "a.io/coredns:v1.12.1-vendor.3, '', '', '', a.io/coredns:v1.12.1-vendor.3",

@@ -1,7 +1,9 @@
 package io.clusterapi.workload.kubeadm;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,6 +22,12 @@ class KubeProxyTest {
   })
   void theImageOfAVersion(String now, String repository, String version, String wanted) {
     assertThat(KubeProxy.image(now, repository, version)).isEqualTo(wanted);
+  }
+
+  @Test
+  void aUrlIsNoRepository() {
+    assertThatThrownBy(() -> KubeProxy.image("kube-proxy:v1.35.3", "https://my.io", "v1.35.4"))
+        .hasMessageContainingAll("clusterConfiguration.imageRepository", "https://my.io");
   }
 
   @ParameterizedTest

@@ -32,6 +32,7 @@ class UpdateCoreDnsTest {
   private String image = "registry.k8s.io/coredns/coredns:v1.11.3";
   private String mounted = "Corefile";
   private String corefile = ".:53 {\\n    health\\n}\\n";
+  private String container = "coredns";
   private boolean there = true;
   private String labels = "{\"k8s-app\":\"kube-dns\"}";
   private String dns = "{}";
@@ -54,6 +55,13 @@ class UpdateCoreDnsTest {
         .startsWith("deployments/coredns")
         .contains("registry.k8s.io/coredns/coredns:v1.12.1")
         .doesNotContain("volumes");
+  }
+
+  @Test
+  void aTagThatFindsNoContainerIsNotIgnored() {
+    container = "dns";
+
+    assertThatThrownBy(() -> update("v1.12.0")).hasMessageContaining("no container coredns");
   }
 
   @ParameterizedTest
@@ -175,11 +183,11 @@ class UpdateCoreDnsTest {
     return """
         {"apiVersion":"apps/v1","kind":"Deployment",
          "metadata":{"name":"coredns","namespace":"kube-system","labels":%s},
-         "spec":{"template":{"spec":{"containers":[{"name":"coredns","image":"%s"}],
+         "spec":{"template":{"spec":{"containers":[{"name":"%s","image":"%s"}],
           "volumes":[{"name":"config-volume","configMap":{"name":"coredns",
            "items":[{"key":"%s","path":"Corefile"}]}}]}}}}
         """
-        .formatted(labels, image, mounted);
+        .formatted(labels, container, image, mounted);
   }
 
   private static String kubeconfig(int port) {
