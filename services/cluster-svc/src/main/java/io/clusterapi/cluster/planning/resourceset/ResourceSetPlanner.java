@@ -101,9 +101,12 @@ public final class ResourceSetPlanner implements ClusterPlanner {
         before
             .map(known -> Mapper.copy(known, ClusterResourceSetBinding.class))
             .orElseGet(() -> newBinding(cluster));
-    List<ResourceSetBinding> rows = rows(binding, sets);
+    // A set keeps its row while it does not match, or ApplyOnce would apply it a second time.
+    List<ClusterResourceSet> bound =
+        all.stream().filter(set -> sets.contains(set) || hasApplied(binding, set)).toList();
+    List<ResourceSetBinding> rows = rows(binding, bound);
     binding.getSpec().bindings = rows;
-    renewAfterRestore(binding, sets, snapshot);
+    renewAfterRestore(binding, bound, snapshot);
     Map<String, String> failures = recordOutcomes(rows, sets, scope);
     all.stream()
         .filter(set -> !sets.contains(set))
@@ -118,7 +121,7 @@ public final class ResourceSetPlanner implements ClusterPlanner {
           .filter(set -> !ResourceSetConditions.isPaused(set))
           .forEach(set -> applyOutdated(set, rows, scope));
     }
-    setOwners(binding, cluster, sets);
+    setOwners(binding, cluster, bound);
     Note because = new Note(ClusterReason.ResourcesApplied, "the record of the applied resources");
     scope.effect(
         before.isPresent()
@@ -155,7 +158,16 @@ public final class ResourceSetPlanner implements ClusterPlanner {
     return binding;
   }
 
-  /** One row for every matching set. Rows of sets that no longer match are dropped. */
+  private static boolean hasApplied(ClusterResourceSetBinding binding, ClusterResourceSet set) {
+    return isOnce(set)
+        && Stream.ofNullable(binding.getSpec().bindings)
+            .flatMap(List::stream)
+            .filter(row -> row.clusterResourceSetName.equals(set.getMetadata().getName()))
+            .flatMap(row -> Stream.ofNullable(row.resources).flatMap(List::stream))
+            .anyMatch(entry -> Boolean.TRUE.equals(entry.applied));
+  }
+
+  /** One row for each of these sets. Other rows are dropped. */
   private static List<ResourceSetBinding> rows(
       ClusterResourceSetBinding binding, List<ClusterResourceSet> sets) {
     List<ResourceSetBinding> rows = new ArrayList<>();
@@ -388,12 +400,19 @@ public final class ResourceSetPlanner implements ClusterPlanner {
         boolean again =
             done.filter(entry -> Boolean.TRUE.equals(entry.applied) || entry.hash != null)
                 .isPresent();
-        beginApply(set, resource, digest, once, again, scope);
+        Operation apply = beginApply(set, resource, digest, once, again, scope);
+        if (apply
+            .state()
+            .map(state -> state.phase() == OperationState.Phase.RUNNING)
+            .orElse(true)) {
+          // A later resource may need or replace these objects, so it waits for the first try.
+          return;
+        }
       }
     }
   }
 
-  private static void beginApply(
+  private static Operation beginApply(
       ClusterResourceSet set,
       ResourceRef resource,
       String digest,
@@ -410,16 +429,16 @@ public final class ResourceSetPlanner implements ClusterPlanner {
     request.put("digest", digest);
     request.put("once", once);
     request.put("again", again);
-    scope
-        .operation(OPERATION, name, resource.kind, resource.name, digest)
-        .begin(
-            request.toString(),
-            Note.of(
-                ClusterReason.ResourcesApplied,
-                "%s %s of ClusterResourceSet %s is applied",
-                resource.kind,
-                resource.name,
-                name));
+    Operation apply = scope.operation(OPERATION, name, resource.kind, resource.name, digest);
+    apply.begin(
+        request.toString(),
+        Note.of(
+            ClusterReason.ResourcesApplied,
+            "%s %s of ClusterResourceSet %s is applied",
+            resource.kind,
+            resource.name,
+            name));
+    return apply;
   }
 
   private static void setOwners(

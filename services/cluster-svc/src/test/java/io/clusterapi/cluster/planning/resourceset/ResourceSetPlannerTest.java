@@ -75,6 +75,47 @@ class ResourceSetPlannerTest {
   }
 
   @Test
+  void aLabelThatReturnsAppliesNothingASecondTime() {
+    world.source("ConfigMap", "calico", "digest-1", "");
+    world.cluster.put(
+        set("ApplyOnce", "{\"matchLabels\":{\"cni\":\"calico\"}}", "ConfigMap", "calico"));
+    world.cluster.succeed(world.reconcile().begun().get(0), "{}");
+    world.reconcile();
+
+    for (String label : List.of("other", "calico")) {
+      Cluster cluster = world.cluster();
+      cluster.getMetadata().setLabels(Map.of("cni", label));
+      world.cluster.put(cluster);
+      assertThat(world.reconcile().begun()).isEmpty();
+    }
+  }
+
+  /** A later resource may need, or replace, the objects of an earlier resource. */
+  @ParameterizedTest
+  @CsvSource({"true", "false"})
+  void resourcesAreTriedInTheirOrderAndAFailureHoldsNoneBack(boolean succeeds) {
+    world.source("ConfigMap", "calico", "digest-1", "");
+    world.source("ConfigMap", "tuning", "digest-2", "");
+    ClusterResourceSet set =
+        set("ApplyOnce", "{\"matchLabels\":{\"cni\":\"calico\"}}", "ConfigMap", "calico");
+    ResourceRef second = new ResourceRef();
+    second.kind = "ConfigMap";
+    second.name = "tuning";
+    set.getSpec().resources = List.of(set.getSpec().resources.get(0), second);
+    world.cluster.put(set);
+
+    List<String> first = world.reconcile().begun();
+    assertThat(first).singleElement().asString().endsWith("digest-1");
+    if (succeeds) {
+      world.cluster.succeed(first.get(0), "{}");
+    } else {
+      world.cluster.stumble(first.get(0), "ApplyFailed", "no such kind");
+    }
+
+    assertThat(world.reconcile().begun()).singleElement().asString().endsWith("digest-2");
+  }
+
+  @Test
   void reconcileAppliesChangedContentsAgain() {
     world.source("ConfigMap", "calico", "digest-1", "");
     world.cluster.put(
