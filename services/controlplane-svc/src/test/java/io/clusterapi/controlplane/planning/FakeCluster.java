@@ -112,6 +112,9 @@ public final class FakeCluster {
   /** Whether the members report NOSPACE. */
   public boolean full;
 
+  /** The members with an alarm of their own, whose Pods are healthy. */
+  public final Set<String> corrupt = new TreeSet<>();
+
   /** When the certificates on a Machine's host end. */
   public final Map<String, Instant> certificates = new TreeMap<>();
 

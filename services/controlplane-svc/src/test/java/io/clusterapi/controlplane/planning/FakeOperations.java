@@ -164,6 +164,8 @@ final class FakeOperations {
       entry.put("learner", false);
       if (cluster.full) {
         entry.putArray("alarms").add("NOSPACE");
+      } else if (cluster.corrupt.contains(member)) {
+        entry.putArray("alarms").add("CORRUPT");
       }
       if (request.path("each").asBoolean()) {
         entry.put("answers", !cluster.dead.contains(member));

@@ -11,6 +11,7 @@ import io.clusterapi.controlplane.planning.machines.CertificateExpiry;
 import io.clusterapi.controlplane.planning.machines.ControlPlaneScope;
 import io.clusterapi.controlplane.planning.machines.FailureDomains;
 import io.clusterapi.controlplane.planning.machines.HeldMachines;
+import io.clusterapi.controlplane.planning.machines.MachineHealth;
 import io.clusterapi.controlplane.planning.machines.MachineRequests;
 import io.clusterapi.controlplane.planning.machines.RemediationData;
 import io.clusterapi.controlplane.planning.machines.ScalingChecks;
@@ -18,6 +19,7 @@ import io.clusterapi.controlplane.planning.machines.UpToDate;
 import io.clusterapi.controlplane.planning.state.ControlPlaneMachine;
 import io.clusterapi.controlplane.planning.state.EtcdObservation;
 import io.clusterapi.controlplane.planning.state.EtcdQuorum;
+import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.planning.Note;
 import java.util.List;
@@ -233,7 +235,10 @@ public final class Scaling {
         List.of(
             machine -> !upToDate.test(machine) && machine.hasAnnotation(Labels.DELETE_MACHINE),
             machine -> machine.hasAnnotation(Labels.DELETE_MACHINE),
-            machine -> !upToDate.test(machine) && !scope.serves(machine),
+            machine ->
+                !upToDate.test(machine)
+                    && (!scope.serves(machine)
+                        || Conditions.isFalse(scope.health(machine), MachineHealth.ETCD_MEMBER)),
             machine -> !upToDate.test(machine),
             machine -> true);
     for (Predicate<ControlPlaneMachine> preference : preferences) {
