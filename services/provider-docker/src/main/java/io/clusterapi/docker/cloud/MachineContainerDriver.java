@@ -5,6 +5,7 @@ import io.clusterapi.docker.engine.Engine;
 import io.clusterapi.docker.engine.EngineFailures;
 import io.clusterapi.docker.planning.Params;
 import io.clusterapi.docker.planning.PartKinds;
+import io.clusterapi.model.infrastructure.docker.descriptor.EngineInfo;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.part.PartOutcome;
@@ -12,6 +13,7 @@ import io.clusterapi.provider.part.Sighting;
 import io.clusterapi.provider.part.Sighting.Presence;
 import io.smallrye.mutiny.Uni;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,6 +48,10 @@ final class MachineContainerDriver extends ContainerDriver {
 
   @Override
   public Uni<String> create(PartTry attempt) {
+    return engine.readInfo().flatMap(info -> create(attempt, info));
+  }
+
+  private Uni<String> create(PartTry attempt, JsonNode info) {
     Params.Container wanted = attempt.parameters(Params.Container.class);
     String image = images.of(wanted);
     return images
@@ -65,7 +71,8 @@ final class MachineContainerDriver extends ContainerDriver {
                       wanted.controlPlane() ? "control-plane" : "worker",
                       where,
                       hostConfig(
-                          wanted,
+                          info,
+                          wanted.mounts(),
                           attempt.input(PartKinds.sibling(attempt.key(), PartKinds.VOLUME))));
               request.put("Hostname", wanted.hostname());
               // systemd writes its progress to the container's log only through a terminal.
@@ -97,11 +104,12 @@ final class MachineContainerDriver extends ContainerDriver {
     return new Attachment(network.path("Name").asText(), address);
   }
 
-  private static Map<String, Object> hostConfig(Params.Container wanted, String volume) {
+  static Map<String, Object> hostConfig(
+      JsonNode info, List<Params.Mount> extraMounts, String volume) {
     List<Map<String, Object>> mounts = new ArrayList<>();
     mounts.add(Map.of("Type", "volume", "Source", volume, "Target", "/var"));
     // With Binds instead of Mounts, Docker would create a missing path on the host.
-    for (Params.Mount mount : wanted.mounts()) {
+    for (Params.Mount mount : extraMounts) {
       mounts.add(
           Map.of(
               "Type", "bind",
@@ -109,19 +117,45 @@ final class MachineContainerDriver extends ContainerDriver {
               "Target", mount.containerPath(),
               "ReadOnly", mount.readOnly()));
     }
-    return Map.of(
-        "Privileged",
-        true,
-        "SecurityOpt",
-        List.of("seccomp=unconfined", "apparmor=unconfined"),
-        "CgroupnsMode",
-        "private",
-        "Init",
-        false,
-        "Tmpfs",
-        Map.of("/run", "exec", "/tmp", "exec"),
-        "Mounts",
-        mounts);
+    Map<String, Object> host =
+        new HashMap<>(
+            Map.of(
+                "Privileged",
+                true,
+                "SecurityOpt",
+                List.of("seccomp=unconfined", "apparmor=unconfined"),
+                "CgroupnsMode",
+                "private",
+                "Init",
+                false,
+                "Tmpfs",
+                Map.of("/run", "exec", "/tmp", "exec"),
+                "Mounts",
+                mounts));
+    if (EngineInfo.needsDeviceMapper(info)
+        && extraMounts.stream()
+            .noneMatch(mount -> mount.containerPath().matches("/dev/mapper/?"))) {
+      // A host without this folder must not fail, so it is no entry of Mounts.
+      host.put("Binds", List.of("/dev/mapper:/dev/mapper:ro"));
+    }
+    if (EngineInfo.isRootless(info)) {
+      // The node's containerd may need fuse-overlayfs.
+      host.put(
+          "Devices",
+          List.of(
+              Map.of(
+                  "PathOnHost",
+                  "/dev/fuse",
+                  "PathInContainer",
+                  "/dev/fuse",
+                  "CgroupPermissions",
+                  "rw")));
+    }
+    if (EngineInfo.remapsUsers(info)) {
+      // Docker refuses a privileged container in a remapped namespace.
+      host.put("UsernsMode", "host");
+    }
+    return host;
   }
 
   @Override

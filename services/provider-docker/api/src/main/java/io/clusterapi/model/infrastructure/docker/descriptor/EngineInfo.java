@@ -3,6 +3,7 @@ package io.clusterapi.model.infrastructure.docker.descriptor;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Reads an engine's answer to {@code GET /info}. */
 public final class EngineInfo {
@@ -26,9 +27,28 @@ public final class EngineInfo {
     return info.path("OperatingSystem").asText().startsWith("Docker Desktop") || isRootless(info);
   }
 
-  private static boolean isRootless(JsonNode info) {
+  /** Whether the kubelet may have to look up the device of its folder in {@code /dev/mapper}. */
+  public static boolean needsDeviceMapper(JsonNode info) {
+    Stream<String> backing =
+        info.path("DriverStatus")
+            .valueStream()
+            .filter(row -> row.path(0).asText().equals("Backing Filesystem"))
+            .map(row -> row.path(1).asText());
+    return Stream.concat(Stream.of(info.path("Driver").asText()), backing)
+        .anyMatch(List.of("btrfs", "zfs", "xfs", "devicemapper")::contains);
+  }
+
+  public static boolean remapsUsers(JsonNode info) {
+    return hasSecurityOption(info, "name=userns");
+  }
+
+  public static boolean isRootless(JsonNode info) {
+    return hasSecurityOption(info, "name=rootless");
+  }
+
+  private static boolean hasSecurityOption(JsonNode info, String name) {
     return info.path("SecurityOptions")
         .valueStream()
-        .anyMatch(option -> List.of(option.asText().split(",")).contains("name=rootless"));
+        .anyMatch(option -> List.of(option.asText().split(",")).contains(name));
   }
 }
