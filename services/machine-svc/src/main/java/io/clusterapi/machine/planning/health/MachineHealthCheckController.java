@@ -61,6 +61,9 @@ public final class MachineHealthCheckController implements Controller<MachineHea
     if (change instanceof Machine machine) {
       return selects(check, Objects.labels(machine)) || isTarget(check, machine);
     }
+    if (change instanceof MachineHealthCheck other) {
+      return !other.getMetadata().getName().equals(check.getMetadata().getName());
+    }
     return change instanceof NodeObserved
         || change instanceof ClusterDesired
         || change instanceof ClusterObserved
@@ -314,10 +317,13 @@ public final class MachineHealthCheckController implements Controller<MachineHea
     if (machine.getStatus() == null) {
       return; // the Machine's controller has not planned it yet
     }
+    boolean yields = isMarkedByAnother(machine, scope);
     List<Condition> all =
         Conditions.setAll(
             machine.getStatus().conditions,
-            conditions,
+            conditions.stream()
+                .filter(one -> !(yields && one.getType().equals(SUCCEEDED)))
+                .toList(),
             machine.getMetadata().getGeneration(),
             scope.now());
     if (Conditions.isTrue(all, SUCCEEDED)) {
@@ -329,6 +335,45 @@ public final class MachineHealthCheckController implements Controller<MachineHea
       next.getStatus().conditions = all;
       scope.effect(new Effect.Update(next, because));
     }
+  }
+
+  /**
+   * Several checks may select a Machine, and would overwrite each other's verdict without end. So a
+   * mark belongs to the first check, by name, that finds the Machine unhealthy.
+   */
+  private static boolean isMarkedByAnother(
+      Machine machine, PlanningScope<MachineHealthCheck, HealthCheckMemory> scope) {
+    if (!Conditions.isFalse(MachineConditions.conditions(machine), SUCCEEDED)) {
+      return false;
+    }
+    List<MachineHealthCheck> checks =
+        scope.snapshot().all(MachineHealthCheck.class).stream()
+            .filter(check -> !Objects.isDeleting(check) && selects(check, Objects.labels(machine)))
+            .toList();
+    return checks.size() > 1
+        && checks.stream()
+            .filter(check -> findsUnhealthy(check, machine, scope.snapshot()))
+            .map(check -> check.getMetadata().getName())
+            .min(String::compareTo)
+            .filter(first -> !first.equals(scope.object().getMetadata().getName()))
+            .isPresent();
+  }
+
+  private static boolean findsUnhealthy(
+      MachineHealthCheck check, Machine machine, ClusterSnapshot snapshot) {
+    ClusterSummary cluster = ClusterSummary.of(snapshot).orElseThrow();
+    HealthCheckMemory memory =
+        new PlanningScope<>(check, snapshot, HealthCheckMemory.class, HealthCheckMemory.NOTHING)
+            .memory();
+    return !Obstacles.of(check, snapshot).stopAll()
+        && MachineHealth.of(
+                machine,
+                check.getSpec(),
+                cluster,
+                MachineSummary.node(machine, snapshot),
+                Instant.ofEpochMilli(memory.initializedAt()),
+                snapshot.now())
+            .isUnhealthy();
   }
 
   private static void setCondition(MachineHealthCheck check, Instant now, Condition condition) {

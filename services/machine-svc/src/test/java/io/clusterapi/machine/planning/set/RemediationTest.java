@@ -74,6 +74,45 @@ public class RemediationTest {
   }
 
   @Test
+  void aMilderCheckDoesNotUndoTheMarkOfAnother() {
+    workers(2, null);
+    MachineHealthCheck mild = check("\"checks\":{}");
+    mild.getMetadata().setName("mild");
+    world.cluster.put(mild);
+    world.cluster.put(check(NOT_READY + REBOOT));
+    world.settle();
+
+    world.nodeReady(name(0), false);
+    world.settle();
+    world.cluster.advance(Duration.ofSeconds(300));
+    look();
+    assertThat(reason(name(0), "HealthCheckSucceeded")).isEqualTo("UnhealthyNode");
+
+    world.nodeReady(name(0), true);
+    world.settle();
+    assertThat(reason(name(0), "HealthCheckSucceeded")).isEqualTo("HealthCheckSucceeded");
+  }
+
+  @Test
+  void twoFailingChecksAgreeOnOneMessageUntilTheFirstIsDeleted() {
+    workers(2, null);
+    String never = ",\"remediation\":{\"triggerIf\":{\"unhealthyLessThanOrEqualTo\":0}}";
+    MachineHealthCheck quick = check(NOT_READY.replace("300", "60") + never);
+    quick.getMetadata().setName("quick");
+    world.cluster.put(quick);
+    world.cluster.put(check(NOT_READY + never));
+    world.nodeReady(name(0), false);
+    world.settle();
+    world.cluster.advance(Duration.ofSeconds(300));
+    look();
+    assertThat(MachineConditions.conditions(world.machine(name(0))).toString()).contains("5m0s");
+
+    world.cluster.delete(world.cluster.get(MachineHealthCheck.class, "mhc"));
+    world.settle();
+    assertThat(MachineConditions.conditions(world.machine(name(0))).toString()).contains("1m0s");
+  }
+
+  @Test
   void whenTooManyAreSickNoneIsReplacedAndTheCheckSaysWhy() {
     workers(5, null);
     world.cluster.put(
