@@ -136,6 +136,12 @@ public final class Instances {
     Parameters parameters = call.parameters();
     List<String> groups = parameters.list("GroupId");
     if (!groups.isEmpty()) {
+      if (instance.hidden().path("interfaces").size() > 1) {
+        throw new AwsError(
+            "InvalidInstanceID",
+            "There are multiple interfaces attached to instance '%s'. Please specify an interface ID for the operation instead."
+                .formatted(instance.id()));
+      }
       Resource primary =
           Documents.items(instance.hidden().path("interfaces"))
               .findFirst()

@@ -3,6 +3,7 @@ package io.clusterapi.simulator.aws.network;
 import static io.clusterapi.simulator.cloud.Documents.array;
 import static io.clusterapi.simulator.cloud.Documents.object;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.simulator.aws.call.Actions;
@@ -60,6 +61,7 @@ public final class NetworkInterfaces {
                     "interfaceType",
                     "availability-zone",
                     "availabilityZone")))
+        .write("AttachNetworkInterface", this::attach)
         .write("ModifyNetworkInterfaceAttribute", this::modify)
         .write("DeleteNetworkInterface", this::delete);
   }
@@ -240,6 +242,47 @@ public final class NetworkInterfaces {
             + "' to satisfy the request.");
   }
 
+  private ObjectNode attach(Call call) {
+    Resource one = call.named(ResourceType.NETWORK_INTERFACE, "NetworkInterfaceId");
+    Resource instance = call.named(ResourceType.INSTANCE, "InstanceId");
+    if (one.text("status").equals("in-use")) {
+      throw new AwsError("InvalidNetworkInterface.InUse", "Interface: [" + one.id() + "] in use.");
+    }
+    int index =
+        call.parameters().number("DeviceIndex").orElseThrow(() -> AwsError.missing("deviceIndex"));
+    String id = Ids.next("eni-attach-");
+    ObjectNode attachment =
+        object(
+            "attachmentId",
+            id,
+            "instanceId",
+            instance.id(),
+            "deviceIndex",
+            index,
+            "status",
+            "attached",
+            "deleteOnTermination",
+            false);
+    call.transaction()
+        .put(one.with(shown -> shown.put("status", "in-use").set("attachment", attachment)));
+    call.transaction()
+        .put(instance.withHidden(hidden -> Documents.list(hidden, "interfaces").add(one.id())));
+    return object("attachmentId", id);
+  }
+
+  /** An instance shows the groups of its first interface. */
+  private static void showGroupsInInstance(Call call, Resource one) {
+    JsonNode attachment = one.shown().path("attachment");
+    if (attachment.has("instanceId") && attachment.path("deviceIndex").asInt() == 0) {
+      Resource instance =
+          call.require(ResourceType.INSTANCE, attachment.path("instanceId").asText());
+      call.transaction()
+          .put(
+              instance.with(
+                  shown -> shown.set("groupSet", one.shown().path("groupSet").deepCopy())));
+    }
+  }
+
   private ObjectNode modify(Call call) {
     Resource one = call.named(ResourceType.NETWORK_INTERFACE, "NetworkInterfaceId");
     Parameters parameters = call.parameters();
@@ -247,6 +290,7 @@ public final class NetworkInterfaces {
     Resource changed = one;
     if (!groups.isEmpty()) {
       changed = withGroups(call, changed, groups);
+      showGroupsInInstance(call, changed);
     }
     if (parameters.has("SourceDestCheck.Value")) {
       boolean check = parameters.flag("SourceDestCheck.Value", true);

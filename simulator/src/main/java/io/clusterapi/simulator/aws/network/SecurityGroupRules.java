@@ -10,13 +10,13 @@ import io.clusterapi.simulator.aws.call.Actions;
 import io.clusterapi.simulator.aws.call.AwsError;
 import io.clusterapi.simulator.aws.call.AwsSettings;
 import io.clusterapi.simulator.aws.call.Call;
-import io.clusterapi.simulator.aws.call.Cidr;
 import io.clusterapi.simulator.aws.call.Filters;
 import io.clusterapi.simulator.aws.call.Ids;
 import io.clusterapi.simulator.aws.call.Parameters;
 import io.clusterapi.simulator.aws.call.ResourceType;
 import io.clusterapi.simulator.cloud.Documents;
 import io.clusterapi.simulator.cloud.Resource;
+import io.netty.util.NetUtil;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -211,18 +211,10 @@ public final class SecurityGroupRules {
     for (Parameters permission : call.parameters().groups("IpPermissions")) {
       ObjectNode base = base(call, permission, group, egress);
       for (Parameters range : permission.groups("IpRanges")) {
-        String cidr = range.require("CidrIp");
-        if (Cidr.parse(cidr).isEmpty()) {
-          throw AwsError.invalid("CIDR block " + cidr + " is malformed");
-        }
-        rules.add(rule(base, range).put("cidrIpv4", cidr));
+        rules.add(rule(base, range).put("cidrIpv4", canonical(range.require("CidrIp"), 32)));
       }
       for (Parameters range : permission.groups("Ipv6Ranges")) {
-        String cidr = range.require("CidrIpv6");
-        if (!cidr.matches("[0-9a-fA-F:.]+/\\d{1,3}")) {
-          throw AwsError.invalid("CIDR block " + cidr + " is malformed");
-        }
-        rules.add(rule(base, range).put("cidrIpv6", cidr));
+        rules.add(rule(base, range).put("cidrIpv6", canonical(range.require("CidrIpv6"), 128)));
       }
       List<Parameters> peers = new ArrayList<>(permission.groups("Groups"));
       peers.addAll(permission.groups("UserIdGroupPairs"));
@@ -240,6 +232,22 @@ public final class SecurityGroupRules {
       }
     }
     return rules;
+  }
+
+  /** EC2 clears the host bits of a range, and shortens an IPv6 address. */
+  private static String canonical(String cidr, int bits) {
+    String[] halves = cidr.split("/");
+    byte[] address =
+        cidr.matches("[^/]+/\\d{1,3}")
+            ? NetUtil.createByteArrayFromIpAddressString(halves[0])
+            : null;
+    if (address == null || address.length * 8 != bits || Integer.parseInt(halves[1]) > bits) {
+      throw AwsError.invalid("CIDR block " + cidr + " is malformed");
+    }
+    for (int bit = Integer.parseInt(halves[1]); bit < bits; bit++) {
+      address[bit / 8] &= (byte) ~(0x80 >> (bit % 8));
+    }
+    return NetUtil.bytesToIpAddress(address) + "/" + halves[1];
   }
 
   private static ObjectNode base(Call call, Parameters permission, Resource group, boolean egress) {
