@@ -1,6 +1,7 @@
 package io.clusterapi.aws.cloud.network;
 
 import io.clusterapi.aws.planning.Params.Rule;
+import io.netty.util.NetUtil;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,8 @@ import software.amazon.awssdk.services.ec2.model.UserIdGroupPair;
 /** Converts ingress rules into a form in which declared and existing rules can be compared. */
 final class IngressRules {
   private static final Set<String> WITH_PORTS = Set.of("tcp", "udp", "icmp", "icmpv6");
+  private static final Map<String, String> NAMES =
+      Map.of("1", "icmp", "6", "tcp", "17", "udp", "58", "icmpv6");
 
   /** One source of one rule, without its description: anybody may edit that. */
   record Ingress(String protocol, int from, int to, String cidr, String group) {}
@@ -86,8 +89,25 @@ final class IngressRules {
 
   // AWS turns protocol numbers into names, and drops the ports of protocols that have none.
   private static Ingress ingress(String number, int from, int to, String cidr, String group) {
-    String protocol = number.equals("58") ? "icmpv6" : number;
+    String protocol = NAMES.getOrDefault(number, number);
     boolean ports = WITH_PORTS.contains(protocol);
-    return new Ingress(protocol, ports ? from : -1, ports ? to : -1, cidr, group);
+    return new Ingress(
+        protocol, ports ? from : -1, ports ? to : -1, cidr == null ? null : canonical(cidr), group);
+  }
+
+  /** AWS clears the host bits, and shortens IPv6 addresses. It refuses a malformed range itself. */
+  private static String canonical(String cidr) {
+    String[] halves = cidr.split("/");
+    byte[] address =
+        cidr.matches("[^/]+/\\d{1,3}")
+            ? NetUtil.createByteArrayFromIpAddressString(halves[0])
+            : null;
+    if (address == null) {
+      return cidr;
+    }
+    for (int bit = Integer.parseInt(halves[1]); bit < address.length * 8; bit++) {
+      address[bit / 8] &= (byte) ~(0x80 >> (bit % 8));
+    }
+    return NetUtil.bytesToIpAddress(address) + "/" + halves[1];
   }
 }
