@@ -194,7 +194,7 @@ public final class LoadBalancerDriver extends BalancingDriver<LoadBalancer> {
         .flatMap(
             done ->
                 when(
-                    !Set.copyOf(found.securityGroups()).equals(Set.copyOf(groups)),
+                    needsGroups(found, groups),
                     () ->
                         calls.elb(
                             attempt.account(),
@@ -203,6 +203,12 @@ public final class LoadBalancerDriver extends BalancingDriver<LoadBalancer> {
                             elb ->
                                 elb.setSecurityGroups(
                                     r -> r.loadBalancerArn(arn).securityGroups(groups)))));
+  }
+
+  /** AWS gives no groups to a load balancer that was made without any, as upstream once did. */
+  private static boolean needsGroups(LoadBalancer found, List<String> wanted) {
+    return !found.securityGroups().isEmpty()
+        && !new HashSet<>(found.securityGroups()).equals(new HashSet<>(wanted));
   }
 
   private static Set<String> subnets(LoadBalancer balancer) {
@@ -269,7 +275,7 @@ public final class LoadBalancerDriver extends BalancingDriver<LoadBalancer> {
               List<String> groups = AwsCalls.groups(wanted.groups(), part.inputs()::get);
               List<String> subnets = wanted.subnets().stream().map(part.inputs()::get).toList();
               return !subnets(balancer).equals(new HashSet<>(subnets))
-                  || !new HashSet<>(balancer.securityGroups()).equals(new HashSet<>(groups));
+                  || needsGroups(balancer, groups);
             })
         .orElse(false);
   }
