@@ -106,12 +106,12 @@ abstract class BalancingDriver<D> implements PartDriver {
   protected static CloudException namesake(PartTry attempt, String what, String name) {
     return AwsFailures.exception(
         Category.ALREADY_EXISTS,
-        "Cannot create %s %s: another one has this name and does not belong to this cluster. Delete it or %s"
+        "Cannot create %s %s: another one has this name and does not belong to this cluster. Delete it if nobody uses it, or %s"
             .formatted(
                 what,
                 name,
                 isPrimary(attempt)
-                    ? "set spec.controlPlaneLoadBalancer.name"
+                    ? "create the cluster again with another spec.controlPlaneLoadBalancer.name"
                     : "remove spec.secondaryControlPlaneLoadBalancer, and add it with another name"));
   }
 
@@ -122,7 +122,7 @@ abstract class BalancingDriver<D> implements PartDriver {
           Category.INVALID,
           "spec.network.subnets: a load balancer for the internet needs a public subnet, found none:"
               + (isPrimary(attempt)
-                  ? " name one in a new AWSCluster, or set spec.controlPlaneLoadBalancer.scheme to internal there"
+                  ? " add one to the list, or set spec.controlPlaneLoadBalancer.scheme to internal in a new AWSCluster"
                   : " name one in spec.secondaryControlPlaneLoadBalancer.subnets"));
     }
     return keys.stream().map(attempt::input).toList();

@@ -113,7 +113,7 @@ public final class OwnRoleDriver implements PartDriver {
             failure ->
                 AwsFailures.exception(
                     Category.ALREADY_EXISTS,
-                    "spec.roleName: the role %s exists, and the provider attaches policies only to a role that it has made: leave out roleName or roleAdditionalPolicies"
+                    "spec.roleName: the role %s exists, and the provider attaches policies only to a role that it has made: leave out roleAdditionalPolicies, or create the object again without roleName"
                         .formatted(wanted.name())));
   }
 

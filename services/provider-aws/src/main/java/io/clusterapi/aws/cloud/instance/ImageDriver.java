@@ -47,8 +47,8 @@ public final class ImageDriver extends LookedUpDriver {
     if (image.version().isEmpty()) {
       throw AwsFailures.exception(
           Category.INVALID,
-          "No machine image is known: set spec.ami.id, or the version of the "
-              + "Machine, by which the provider finds an image");
+          "No machine image is known: declare the Kubernetes version, by which the provider finds an image, or set "
+              + imageField(attempt));
     }
     return architecture(attempt, image.type())
         .flatMap(
@@ -74,7 +74,7 @@ public final class ImageDriver extends LookedUpDriver {
                 AwsFailures.exception(
                     Category.NOT_YET,
                     "Wanted the image that EKS names in %s, found none in %s: choose another version or set %s"
-                        .formatted(name, attempt.account().scope(), field(attempt, "ami.id"))))
+                        .formatted(name, attempt.account().scope(), imageField(attempt))))
         .map(Optional::of);
   }
 
@@ -87,6 +87,14 @@ public final class ImageDriver extends LookedUpDriver {
   private static String field(PartTry attempt, String name) {
     return (attempt.owner().kind().equals("AWSMachinePool") ? "spec.awsLaunchTemplate." : "spec.")
         + name;
+  }
+
+  /** Where the user can name an image. An AWSMachine cannot change. */
+  private static String imageField(PartTry attempt) {
+    return ofBastion(attempt)
+        ? "spec.bastion.ami"
+        : field(attempt, "ami.id")
+            + (attempt.owner().kind().equals("AWSMachine") ? " in a new template" : "");
   }
 
   private Uni<String> architecture(PartTry attempt, String type) {
@@ -121,6 +129,7 @@ public final class ImageDriver extends LookedUpDriver {
     String name =
         image
             .nameFormat()
+            .replaceAll("\\{\\{-? *(\\.\\w+) *-?}}", "{{$1}}")
             .replace("{{.BaseOS}}", image.baseOs())
             .replace("{{.K8sVersion}}", image.version());
     return calls
@@ -150,7 +159,7 @@ public final class ImageDriver extends LookedUpDriver {
                             image.owner(),
                             name,
                             attempt.account().scope(),
-                            ofBastion(attempt) ? "spec.bastion.ami" : field(attempt, "ami.id")));
+                            imageField(attempt)));
               }
               return newest.map(Image::imageId);
             });

@@ -33,7 +33,11 @@ public final class InstanceUserData {
     if (!stored.isEmpty()) {
       return url(attempt)
           .map(url -> IgnitionPointer.of(url, stored, instance.ignition()))
-          .map(pointer -> limited(pointer, "shorten spec.ignition.tls.certificateAuthorities"));
+          .map(
+              pointer ->
+                  limited(
+                      pointer,
+                      "shorten spec.ignition.tls.certificateAuthorities in a new template"));
     }
     if (instance.raw() != null) {
       return bootstrap
@@ -79,10 +83,13 @@ public final class InstanceUserData {
       throw ignition ? noBucket() : otherFormat();
     }
     return ignition
-        ? limited(data, "set spec.s3Bucket of the AWSCluster, and leave out ignition.storageType")
+        ? limited(
+            data,
+            "set spec.s3Bucket of the AWSCluster, and leave out ignition.storageType in a new template")
         : limited(
             instance.raw().gzip() ? UserData.gzip(data) : data,
-            "set uncompressedUserData to false, or leave out cloudInit.insecureSkipSecretsManager");
+            (instance.raw().gzip() ? "" : "set uncompressedUserData to false, or ")
+                + "leave out cloudInit.insecureSkipSecretsManager in a new template");
   }
 
   public static String limited(byte[] userData, String remedy) {
