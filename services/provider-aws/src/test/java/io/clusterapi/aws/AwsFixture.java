@@ -46,6 +46,7 @@ import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.services.ec2.Ec2AsyncClient;
+import software.amazon.awssdk.services.ec2.model.Instance;
 import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2AsyncClient;
 
 /** AWS for the contract suite. */
@@ -445,6 +446,12 @@ class AwsFixture implements PoolFixture {
 
   private ElasticLoadBalancingV2AsyncClient elb(ProviderRun run) {
     return clients(run.surroundings().simulator()).loadBalancing(ACCOUNT);
+  }
+
+  Instance instance(ProviderRun run, String machine) {
+    String id = run.machineParts(machine).get(PartKinds.KEY_INSTANCE).id();
+    var answer = ec2(run).describeInstances(r -> r.instanceIds(id)).join();
+    return answer.reservations().get(0).instances().get(0);
   }
 
   Ec2AsyncClient ec2(ProviderRun run) {

@@ -77,7 +77,7 @@ class AwsOptionsTest {
   }
 
   @Test
-  void anotherClustersVpcIsRefused() {
+  void theVpcOfAClusterWithTheSameNameIsRefused() {
     ProviderRun first = run(fixture.declared());
     first.create();
     AWSCluster cluster = AwsFixture.cluster();
@@ -89,8 +89,7 @@ class AwsOptionsTest {
     ProviderRun second = run(cluster, AwsFixture.template());
     second.until(
         "the message appears",
-        () ->
-            second.complaints().stream().anyMatch(text -> text.contains("belongs to no cluster")));
+        () -> second.complaints().stream().anyMatch(text -> text.contains("also named demo")));
     second.delete();
     first.delete();
   }

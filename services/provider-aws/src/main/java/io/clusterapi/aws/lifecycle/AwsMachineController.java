@@ -114,6 +114,16 @@ public final class AwsMachineController
     Optional<PartState> instance = plan.parts().part(PartKinds.KEY_INSTANCE);
     instance.filter(part -> part.id() != null).ifPresent(part -> observations(object, part));
     instance(object, conditions, plan, instance);
+    if (instance.filter(part -> part.phase() == PartPhase.INTENDED).isPresent()) {
+      new MachineParts(object, context, plan.parts())
+          .findMissingSubnet()
+          .ifPresent(
+              why ->
+                  conditions.isFalse(
+                      AwsConditions.INSTANCE, Severity.Warning, "InstanceProvisionFailed", why));
+    }
+    conditions.reportPlacement(
+        context.request(), instance.map(part -> part.attribute("zone")).orElse(""));
     if (instance.map(part -> part.id() != null).orElse(false)) {
       conditions.isTrue(AwsConditions.MACHINE_SECURITY_GROUPS);
     }

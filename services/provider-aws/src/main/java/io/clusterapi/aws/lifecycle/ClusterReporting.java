@@ -41,7 +41,7 @@ final class ClusterReporting {
    */
   void report(PartPlan plan, String cluster, int apiPort) {
     NetworkReport network = new NetworkReport(object, cluster, parts);
-    network.writeSpec();
+    DeclaredValues declared = network.writeSpec();
     network.writeStatus(status);
     status.bastion = BastionReport.of(object, parts);
     if (plan.complete()) {
@@ -52,6 +52,7 @@ final class ClusterReporting {
     V1Beta1Conditions conditions = new V1Beta1Conditions(status.conditions, now);
     conditions.isTrue(AwsConditions.PRINCIPAL);
     setCredentials(conditions);
+    declared.report(conditions);
     for (ClusterStep step : ClusterStep.values()) {
       if (applies(step)) {
         setStep(conditions, step);
@@ -141,8 +142,7 @@ final class ClusterReporting {
   }
 
   private void setStep(V1Beta1Conditions conditions, ClusterStep step) {
-    List<PartState> all =
-        parts.parts().values().stream().filter(part -> step.kinds.contains(part.kind())).toList();
+    List<PartState> all = parts.parts().values().stream().filter(step::covers).toList();
     Optional<PartState> problem = all.stream().filter(part -> part.message() != null).findFirst();
     if (problem.isPresent()) {
       PartState part = problem.get();

@@ -1,7 +1,9 @@
 package io.clusterapi.aws.lifecycle;
 
 import io.clusterapi.aws.planning.EksKinds;
+import io.clusterapi.aws.planning.ExistingNetwork;
 import io.clusterapi.aws.planning.PartKinds;
+import io.clusterapi.provider.part.PartState;
 import java.util.List;
 
 /** A step of building a cluster's network, with its condition and the kinds of parts it makes. */
@@ -99,6 +101,12 @@ enum ClusterStep {
     this.failed = failed;
     this.awaited = awaited;
     this.kinds = List.of(kinds);
+  }
+
+  boolean covers(PartState part) {
+    return part.key().startsWith(ExistingNetwork.ADDED)
+        ? this == SUBNETS
+        : kinds.contains(part.kind());
   }
 
   /** Whether the step concerns things that the owner of an existing network provides. */

@@ -7,11 +7,13 @@ import io.clusterapi.aws.planning.Ipv6;
 import io.clusterapi.aws.planning.LoadBalancerType;
 import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.aws.planning.PlannedSubnet;
+import io.clusterapi.aws.planning.Regions;
 import io.clusterapi.aws.planning.SubnetLayout;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSClusterSpec;
 import io.clusterapi.model.infrastructure.aws.AWSClusterStatus;
 import io.clusterapi.model.infrastructure.aws.AWSClusterStatus.NetworkStatus;
+import io.clusterapi.model.infrastructure.aws.Cidr;
 import io.clusterapi.model.infrastructure.aws.LoadBalancer;
 import io.clusterapi.model.infrastructure.aws.NetworkSpec;
 import io.clusterapi.model.infrastructure.aws.NetworkSpec.SubnetSpec;
@@ -39,6 +41,7 @@ final class NetworkReport {
   private final AWSCluster object;
   private final String cluster;
   private final Parts parts;
+  private final DeclaredValues declared = new DeclaredValues();
 
   /**
    * @param cluster name of the Cluster
@@ -50,11 +53,11 @@ final class NetworkReport {
   }
 
   /** Writes the VPC and its subnets into the specification. */
-  void writeSpec() {
+  DeclaredValues writeSpec() {
     nameDeclaredSubnets();
     Optional<PartState> made = parts.ready(PartKinds.KEY_VPC);
     if (made.isEmpty()) {
-      return;
+      return declared;
     }
     AWSClusterSpec spec = object.getSpec();
     if (spec.network == null) {
@@ -66,10 +69,14 @@ final class NetworkReport {
     VPCSpec vpc = spec.network.vpc;
     vpc.id = made.get().id();
     vpc.cidrBlock =
-        made.get().adopted() ? made.get().attribute("cidr") : ClusterParts.vpcCidr(object);
+        declared.fill(
+            "vpc.cidrBlock",
+            vpc.cidrBlock,
+            made.get().adopted() ? made.get().attribute("cidr") : ClusterParts.vpcCidr(object));
     parts.ready(PartKinds.KEY_GATEWAY).ifPresent(gateway -> vpc.internetGatewayId = gateway.id());
     if (vpc.ipv6 != null) {
-      vpc.ipv6.cidrBlock = made.get().attribute(Ipv6.RANGE);
+      vpc.ipv6.cidrBlock =
+          declared.fill("vpc.ipv6.cidrBlock", vpc.ipv6.cidrBlock, made.get().attribute(Ipv6.RANGE));
       parts
           .ready(PartKinds.KEY_EGRESS_GATEWAY)
           .ifPresent(gateway -> vpc.ipv6.egressOnlyInternetGatewayId = gateway.id());
@@ -79,6 +86,7 @@ final class NetworkReport {
     } else {
       writeOwnSubnets(spec.network);
     }
+    return declared;
   }
 
   /**
@@ -98,26 +106,49 @@ final class NetworkReport {
     }
   }
 
+  /** Completes the user's entries. A list that was removed as a whole is written again. */
   private void writeExistingSubnets(NetworkSpec network) {
     List<PartState> found = parts.ofKind(PartKinds.SUBNET).toList();
-    if (!found.isEmpty() && found.stream().allMatch(PartState::ready)) {
-      network.subnets = found.stream().map(NetworkReport::existingSubnet).toList();
+    if (found.isEmpty() || !found.stream().allMatch(PartState::ready)) {
+      return;
+    }
+    if (network.subnets == null || network.subnets.isEmpty()) {
+      network.subnets = found.stream().map(NetworkReport::existingEntry).toList();
+    }
+    for (SubnetSpec entry : network.subnets) {
+      found.stream()
+          .filter(part -> part.id().equals(ExistingNetwork.idOf(entry)))
+          .findFirst()
+          .ifPresent(
+              part -> {
+                entry.resourceID = part.id();
+                fill(
+                    entry,
+                    part.attribute("cidr"),
+                    part.attribute(Ipv6.RANGE),
+                    part.attribute("zone"),
+                    isPublic(part));
+              });
     }
   }
 
-  private static SubnetSpec existingSubnet(PartState part) {
-    SubnetSpec subnet = new SubnetSpec();
-    subnet.id = part.id();
-    subnet.resourceID = part.id();
-    subnet.cidrBlock = part.attribute("cidr");
-    if (!part.attribute(Ipv6.RANGE).isEmpty()) {
-      subnet.ipv6CidrBlock = part.attribute(Ipv6.RANGE);
-      subnet.isIpv6 = true;
+  private static SubnetSpec existingEntry(PartState part) {
+    SubnetSpec entry = new SubnetSpec();
+    entry.id = part.id();
+    return entry;
+  }
+
+  private void fill(SubnetSpec entry, String range, String ipv6, String zone, boolean isPublic) {
+    String at = "subnets[%s].".formatted(entry.id);
+    entry.cidrBlock = declared.fill(at + "cidrBlock", entry.cidrBlock, range);
+    entry.ipv6CidrBlock = declared.fill(at + "ipv6CidrBlock", entry.ipv6CidrBlock, ipv6);
+    entry.isIpv6 =
+        declared.fill(at + "isIpv6", entry.isIpv6, ipv6 == null || ipv6.isEmpty() ? null : true);
+    entry.availabilityZone = declared.fill(at + "availabilityZone", entry.availabilityZone, zone);
+    entry.isPublic = declared.fill(at + "isPublic", entry.isPublic, isPublic);
+    if (!Regions.isEdgeZone(zone)) {
+      entry.zoneType = "availability-zone";
     }
-    subnet.availabilityZone = part.attribute("zone");
-    subnet.isPublic = isPublic(part);
-    subnet.zoneType = "availability-zone";
-    return subnet;
   }
 
   /** Completes the user's entries, and adds the subnets that the provider has chosen. */
@@ -155,13 +186,13 @@ final class NetworkReport {
   }
 
   private void complete(SubnetSpec entry, PlannedSubnet subnet, boolean routed) {
-    entry.resourceID = parts.id(subnet.key()).orElse(null);
-    entry.cidrBlock = subnet.range().toString();
-    entry.ipv6CidrBlock = subnet.ipv6();
-    entry.isIpv6 = subnet.ipv6() == null ? null : true;
-    entry.availabilityZone = subnet.zone();
-    entry.isPublic = subnet.isPublic();
-    entry.zoneType = "availability-zone";
+    fill(entry, subnet.range().toString(), subnet.ipv6(), subnet.zone(), subnet.isPublic());
+    // Admission freezes an entry that has an identifier, so a wrong entry gets none.
+    if (Cidr.parse(entry.cidrBlock).equals(subnet.range())
+        && entry.availabilityZone.equals(subnet.zone())
+        && entry.isPublic == subnet.isPublic()) {
+      entry.resourceID = parts.id(subnet.key()).orElse(null);
+    }
     if (routed) {
       entry.routeTableId = parts.id(subnet.routeTable()).orElse(null);
       entry.natGatewayId =
@@ -233,7 +264,7 @@ final class NetworkReport {
         !classic && Ipv6.isEnabled(object.getSpec()) ? "dualstack" : null;
     balancer.subnetIds = inputs(part, "subnet-");
     balancer.securityGroupIds = inputs(part, PartKinds.group(""));
-    balancer.availabilityZones = balancerZones(which);
+    balancer.availabilityZones = which.zones(parts);
     return balancer;
   }
 
@@ -244,24 +275,12 @@ final class NetworkReport {
         .toList();
   }
 
-  /** The zones in which the load balancer has a subnet. */
-  private List<String> balancerZones(Balancer which) {
-    return parts.part(which.key(PartKinds.KEY_LOAD_BALANCER)).stream()
-        .flatMap(balancer -> balancer.inputs().keySet().stream())
-        .flatMap(key -> parts.part(key).stream())
-        .map(input -> input.attribute("zone"))
-        .filter(zone -> !zone.isEmpty())
-        .distinct()
-        .sorted()
-        .toList();
-  }
-
   /**
    * Writes the zones of the machines' subnets as failure domains. Zones without the load balancer
    * take only workers, since it forwards nothing there.
    */
   void writeFailureDomains(AWSClusterStatus status) {
-    List<String> served = balancerZones(Balancer.PRIMARY);
+    List<String> served = Balancer.PRIMARY.zones(parts);
     Map<String, AWSClusterStatus.FailureDomainSpec> domains = new LinkedHashMap<>();
     for (String zone : machineZones()) {
       AWSClusterStatus.FailureDomainSpec domain = new AWSClusterStatus.FailureDomainSpec();
@@ -272,8 +291,7 @@ final class NetworkReport {
   }
 
   private List<PartState> subnets(boolean isPublic) {
-    return parts
-        .ofKind(PartKinds.SUBNET)
+    return ExistingNetwork.subnetsForHosts(object, parts)
         .filter(subnet -> subnet.key().startsWith(PartKinds.subnet(isPublic, "")))
         .toList();
   }

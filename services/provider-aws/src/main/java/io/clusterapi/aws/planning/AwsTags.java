@@ -24,7 +24,7 @@ public final class AwsTags {
   public static final String VERSION = "capi.clusterapi.io/kubernetes-version";
 
   private static final String CLUSTER = "sigs.k8s.io/cluster-api-provider-aws/cluster/";
-  private static final String ROLE = "sigs.k8s.io/cluster-api-provider-aws/role";
+  public static final String ROLE = "sigs.k8s.io/cluster-api-provider-aws/role";
 
   private final String cluster;
   private final String kubernetesName;

@@ -4,6 +4,7 @@ import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSLoadBalancerSpec;
 import io.clusterapi.model.infrastructure.aws.AWSLoadBalancerSpec.AdditionalListener;
 import io.clusterapi.model.infrastructure.aws.IngressRule;
+import io.clusterapi.provider.part.Parts;
 import java.util.List;
 import java.util.Objects;
 
@@ -82,5 +83,17 @@ public enum Balancer {
 
   List<IngressRule> ingressRules(AWSCluster cluster) {
     return Objects.requireNonNullElse(declared(cluster).ingressRules, List.of());
+  }
+
+  /** The zones in which the load balancer has a subnet. */
+  public List<String> zones(Parts parts) {
+    return parts.part(key(PartKinds.KEY_LOAD_BALANCER)).stream()
+        .flatMap(balancer -> balancer.inputs().keySet().stream())
+        .flatMap(key -> parts.part(key).stream())
+        .map(input -> input.attribute("zone"))
+        .filter(zone -> !zone.isEmpty())
+        .distinct()
+        .sorted()
+        .toList();
   }
 }

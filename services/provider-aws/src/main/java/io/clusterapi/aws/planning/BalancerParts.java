@@ -56,6 +56,10 @@ final class BalancerParts {
     this.tags = tags;
   }
 
+  String key() {
+    return which.key(KEY_LOAD_BALANCER);
+  }
+
   private boolean classic() {
     return which.isClassic(object);
   }
@@ -107,8 +111,8 @@ final class BalancerParts {
                 listener.port.intValue(),
                 protocol,
                 WITH_PATH.contains(protocol) ? path : "",
-                number(check.intervalSeconds, 10),
-                number(check.timeoutSeconds, 5),
+                interval(check.intervalSeconds, check.timeoutSeconds, 10),
+                timeout(check.intervalSeconds, check.timeoutSeconds, 5),
                 number(check.thresholdCount, 5),
                 number(check.unhealthyThresholdCount, 3),
                 Boolean.TRUE.equals(declared.preserveClientIP),
@@ -151,8 +155,8 @@ final class BalancerParts {
                 serverPort,
                 protocol,
                 WITH_PATH.contains(protocol) ? "/readyz" : "",
-                number(check.intervalSeconds, 5),
-                number(check.timeoutSeconds, 4),
+                interval(check.intervalSeconds, check.timeoutSeconds, 5),
+                timeout(check.intervalSeconds, check.timeoutSeconds, 4),
                 number(check.thresholdCount, 2),
                 number(check.unhealthyThresholdCount, 6),
                 Boolean.TRUE.equals(declared.preserveClientIP),
@@ -268,8 +272,8 @@ final class BalancerParts {
             apiPort,
             new Params.ClassicCheck(
                 target,
-                number(check.intervalSeconds, 10),
-                number(check.timeoutSeconds, 5),
+                interval(check.intervalSeconds, check.timeoutSeconds, 10),
+                timeout(check.intervalSeconds, check.timeoutSeconds, 5),
                 number(check.thresholdCount, 5),
                 number(check.unhealthyThresholdCount, 3)),
             subnets,
@@ -310,5 +314,16 @@ final class BalancerParts {
 
   private static int number(Long value, int fallback) {
     return value == null ? fallback : value.intValue();
+  }
+
+  /**
+   * AWS needs a timeout below the interval, so the default of each yields to the declared other.
+   */
+  private static int interval(Long interval, Long timeout, int usual) {
+    return number(interval, Math.max(usual, number(timeout, 0) + 1));
+  }
+
+  private static int timeout(Long interval, Long timeout, int usual) {
+    return number(timeout, Math.min(usual, number(interval, Integer.MAX_VALUE) - 1));
   }
 }

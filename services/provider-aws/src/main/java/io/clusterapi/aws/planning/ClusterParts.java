@@ -147,8 +147,8 @@ public final class ClusterParts {
     if (vpc.isEmpty()) {
       return DesiredParts.soFar(specs);
     }
-    List<PartSpec> subnets = ExistingNetwork.subnets(vpc.get());
-    specs.addAll(subnets);
+    ExistingNetwork network = new ExistingNetwork(object, known);
+    specs.addAll(network.parts());
     SecurityRules rules =
         new SecurityRules(
             object, apiPort, serverPort, ranges(vpc.get().attribute("cidr")), List.of());
@@ -156,14 +156,9 @@ public final class ClusterParts {
     for (BalancerParts balancer : balancers) {
       specs.addAll(
           balancer.inSubnets(
-              internal -> ExistingNetwork.balancerSubnets(vpc.get(), internal), Map.of(), false));
+              internal -> network.balancerSubnets(balancer.key(), internal), Map.of(), false));
     }
-    return withBastion(
-        subnets.stream()
-            .map(PartSpec::key)
-            .filter(key -> key.startsWith(PartKinds.subnet(true, "")))
-            .findFirst()
-            .orElse(""));
+    return withBastion(network.bastionSubnet());
   }
 
   /** Lets machines in private subnets open IPv6 connections, and lets nobody in. */
@@ -239,17 +234,17 @@ public final class ClusterParts {
               .lookedUp());
       return;
     }
-    Map<String, String> forKubernetes =
-        role.equals(SecurityRules.LB) ? tags.kubernetesCluster() : Map.of();
+    Map<String, String> all = tags.of(key, role, name, tags.kubernetesCluster());
+    if (!role.equals(SecurityRules.LB)) {
+      // The cloud controller manager refuses an instance with two groups that have this tag.
+      all.keySet().removeAll(tags.kubernetesCluster().keySet());
+    }
     specs.add(
         PartSpec.of(
                 key,
                 PartKinds.SECURITY_GROUP,
                 new Params.SecurityGroup(
-                    name,
-                    "Kubernetes cluster " + cluster + ": " + role,
-                    tags.of(key, role, name, forKubernetes),
-                    null))
+                    name, "Kubernetes cluster " + cluster + ": " + role, all, null))
             .dependsOn(KEY_VPC)
             .watched());
   }

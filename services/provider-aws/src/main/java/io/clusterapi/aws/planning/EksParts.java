@@ -86,6 +86,11 @@ public final class EksParts {
     List<String> subnets =
         specs.stream()
             .filter(part -> part.kind().equals(PartKinds.SUBNET))
+            .filter(
+                part ->
+                    PoolParams.read(part.parameters(), Params.Subnet.class)
+                        .filter(subnet -> Regions.isEdgeZone(subnet.zone()))
+                        .isEmpty())
             .map(PartSpec::key)
             .filter(
                 key ->

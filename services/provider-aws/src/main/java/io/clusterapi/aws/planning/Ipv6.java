@@ -5,6 +5,7 @@ import io.clusterapi.model.infrastructure.aws.AWSClusterSpec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** The IPv6 side of a cluster's network. A network with IPv6 has IPv4 too. */
 public final class Ipv6 {
@@ -17,6 +18,7 @@ public final class Ipv6 {
   public static final String NAT64 = "64:ff9b::/96";
 
   private static final int PREFIX_GROUPS = 4;
+  private static final int SUBNETS = 256;
 
   private Ipv6() {}
 
@@ -47,5 +49,9 @@ public final class Ipv6 {
     List<String> prefix = new ArrayList<>(groups.subList(0, PREFIX_GROUPS - 1));
     prefix.add(Integer.toHexString(Integer.parseInt(groups.get(PREFIX_GROUPS - 1), 16) + number));
     return String.join(":", prefix).replaceFirst("(:0)+$", "") + "::/64";
+  }
+
+  static boolean hasSubnet(String vpc, String range) {
+    return IntStream.range(0, SUBNETS).anyMatch(number -> subnet(vpc, number).equals(range));
   }
 }

@@ -267,8 +267,12 @@ public final class MachineParts {
   /** The filters that the machine declares; null for none. */
   private Params.Search search() {
     List<Params.Filter> subnet = null;
-    if (filtered(spec.subnet)) {
-      subnet = new ArrayList<>(filters(spec.subnet));
+    if (filtered(spec.subnet) || checksZone()) {
+      subnet =
+          new ArrayList<>(
+              filtered(spec.subnet)
+                  ? filters(spec.subnet)
+                  : List.of(new Params.Filter("subnet-id", List.of(spec.subnet.id))));
       if (!request.failureDomain().isEmpty()) {
         subnet.add(new Params.Filter("availability-zone", List.of(request.failureDomain())));
       }
@@ -281,6 +285,25 @@ public final class MachineParts {
     return subnet == null && groups.isEmpty()
         ? null
         : new Params.Search(clusterParts.id(PartKinds.KEY_VPC).orElse(""), subnet, groups);
+  }
+
+  /**
+   * Whether the driver compares the zone of {@code subnet.id} with the failure domain. An instance
+   * that was begun without this check keeps its parameters.
+   */
+  private boolean checksZone() {
+    return namesSubnet()
+        && !request.failureDomain().isEmpty()
+        && known
+            .part(KEY_INSTANCE)
+            .filter(PartState::exists)
+            .flatMap(part -> PoolParams.read(part.parameters(), Params.Instance.class))
+            .map(begun -> begun.search() != null && begun.search().subnet() != null)
+            .orElse(true);
+  }
+
+  private boolean namesSubnet() {
+    return spec.subnet != null && given(spec.subnet.id);
   }
 
   private Stream<AWSResourceReference> additionalSecurityGroups() {
@@ -311,24 +334,61 @@ public final class MachineParts {
    * private one. Empty if filters select it.
    */
   private String subnet() {
-    if (spec.subnet != null && given(spec.subnet.id)) {
+    if (namesSubnet()) {
       return spec.subnet.id;
     }
     if (filtered(spec.subnet)) {
       return "";
     }
-    boolean isPublic = Boolean.TRUE.equals(spec.publicIP);
-    return clusterParts
-        .ofKind(PartKinds.SUBNET)
+    List<String> fitting = subnetsOfDomain().filter(this::isServed).map(PartState::id).toList();
+    // A client token holds only within one zone, so an added subnet must not move the request.
+    return known
+        .findParameter(KEY_INSTANCE, "subnet")
+        .filter(begun -> known.id(KEY_INSTANCE).isPresent() || fitting.contains(begun))
+        .or(() -> fitting.stream().findFirst())
+        .orElse("");
+  }
+
+  private Stream<PartState> subnetsOfDomain() {
+    String prefix = PartKinds.subnet(Boolean.TRUE.equals(spec.publicIP), "");
+    return ExistingNetwork.subnetsForHosts(cluster, clusterParts)
+        .filter(part -> part.key().startsWith(prefix))
         .filter(
             part ->
                 request.failureDomain().isEmpty()
-                    || part.attribute("zone").equals(request.failureDomain()))
-        .filter(part -> part.key().startsWith(PartKinds.subnet(isPublic, "")))
-        .filter(part -> part.id() != null)
-        .map(PartState::id)
-        .findFirst()
-        .orElse("");
+                    ? !Regions.isEdgeZone(part.attribute("zone"))
+                    : part.attribute("zone").equals(request.failureDomain()));
+  }
+
+  /** A load balancer forwards only to the zones in which it has a subnet. */
+  private boolean isServed(PartState subnet) {
+    if (!request.controlPlane()) {
+      return true;
+    }
+    List<String> zones = Balancer.PRIMARY.zones(clusterParts);
+    return zones.isEmpty() || zones.contains(subnet.attribute("zone"));
+  }
+
+  /** Why the cluster has no subnet for a machine that declares none; empty if it has one. */
+  public Optional<String> findMissingSubnet() {
+    if (known.id(KEY_INSTANCE).isPresent() || filtered(spec.subnet) || !subnet().isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> zones = subnetsOfDomain().map(part -> part.attribute("zone")).distinct().toList();
+    if (!zones.isEmpty()) {
+      return Optional.of(
+          "This API server would run in %s, but the load balancer forwards only to %s: give it a subnet of that zone in spec.controlPlaneLoadBalancer.subnets of the AWSCluster"
+              .formatted(zones.get(0), String.join(", ", Balancer.PRIMARY.zones(clusterParts))));
+    }
+    boolean isPublic = Boolean.TRUE.equals(spec.publicIP);
+    return Optional.of(
+        "spec.publicIP is %s, and the cluster has no %s subnet%s: add one to its spec.network.subnets, or replace the Machine by one that fits a listed subnet"
+            .formatted(
+                isPublic,
+                isPublic ? "public" : "private",
+                request.failureDomain().isEmpty()
+                    ? ""
+                    : " in %s, the Machine's failure domain".formatted(request.failureDomain())));
   }
 
   private List<String> securityGroups() {

@@ -55,7 +55,15 @@ public record PlannedSubnet(
 
   /** This entry, with the values that cannot change taken from its part. */
   PlannedSubnet as(PlannedSubnet part) {
-    return new PlannedSubnet(part.key, id, name, part.range, part.zone, part.use, tags, part.ipv6);
+    return new PlannedSubnet(
+        part.key,
+        id,
+        name,
+        part.range,
+        part.zone,
+        part.use,
+        tags,
+        part.ipv6 == null ? ipv6 : part.ipv6);
   }
 
   PlannedSubnet with(String newKey, String newIpv6) {

@@ -296,7 +296,9 @@ public final class PoolParts {
     List<String> ids =
         !ids(spec.subnets).isEmpty()
             ? ids(spec.subnets)
-            : zones().isEmpty() ? subnetsWhere(zone -> true) : subnetsWhere(zones()::contains);
+            : zones().isEmpty()
+                ? subnetsWhere(zone -> !Regions.isEdgeZone(zone))
+                : subnetsWhere(zones()::contains);
     return ids.stream().distinct().sorted().toList();
   }
 
@@ -312,13 +314,9 @@ public final class PoolParts {
         .map(isPublic -> PartKinds.subnet(isPublic, ""))
         .flatMap(
             prefix ->
-                clusterParts
-                    .ofKind(PartKinds.SUBNET)
+                ExistingNetwork.subnetsForHosts(network, clusterParts)
                     .filter(
-                        part ->
-                            part.id() != null
-                                && part.key().startsWith(prefix)
-                                && zone.test(zoneOf(part, prefix)))
+                        part -> part.key().startsWith(prefix) && zone.test(zoneOf(part, prefix)))
                     .map(PartState::id))
         .toList();
   }

@@ -118,8 +118,16 @@ public final class SubnetLayout {
                     entry.availabilityZone,
                     useOf(entry),
                     entry.tags == null ? Map.of() : entry.tags,
-                    null))
+                    declaredIpv6(entry)))
         .toList();
+  }
+
+  /** Null unless the entry names a /64 of the VPC's range. */
+  private String declaredIpv6(SubnetSpec entry) {
+    String vpc = known.part(PartKinds.KEY_VPC).map(part -> part.attribute(Ipv6.RANGE)).orElse("");
+    return entry.ipv6CidrBlock != null && !vpc.isEmpty() && Ipv6.hasSubnet(vpc, entry.ipv6CidrBlock)
+        ? entry.ipv6CidrBlock
+        : null;
   }
 
   private static Use useOf(SubnetSpec entry) {

@@ -26,9 +26,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import software.amazon.awssdk.services.ec2.model.Filter;
 import software.amazon.awssdk.services.ec2.model.GroupIdentifier;
 import software.amazon.awssdk.services.ec2.model.Instance;
+import software.amazon.awssdk.services.ec2.model.InstanceNetworkInterface;
 import software.amazon.awssdk.services.ec2.model.RunInstancesRequest;
 
 /**
@@ -115,8 +117,9 @@ public final class InstanceDriver extends Ec2Driver {
           attempt.key().equals(PartKinds.KEY_BASTION)
               ? "A bastion needs a public subnet and the network has none: name one in"
                   + " spec.network.subnets, or set spec.bastion.enabled to false"
-              : "No subnet of the cluster fits: the failure domain of the Machine must be one of"
-                  + " those the AWSCluster lists");
+              : instance.subnet().isEmpty()
+                  ? "No subnet of the cluster fits: see the condition InstanceReady of the AWSMachine"
+                  : "The cluster has no security groups for this instance: name some in spec.additionalSecurityGroups");
     }
     return userDataSource
         .of(attempt, instance)
@@ -237,29 +240,38 @@ public final class InstanceDriver extends Ec2Driver {
     found.blockDeviceMappings().stream()
         .filter(disk -> disk.ebs() != null && Boolean.TRUE.equals(disk.ebs().deleteOnTermination()))
         .forEach(disk -> ids.add(disk.ebs().volumeId()));
-    found.networkInterfaces().stream()
-        .filter(
-            one ->
-                one.attachment() != null
-                    && Integer.valueOf(0).equals(one.attachment().deviceIndex()))
-        .forEach(one -> ids.add(one.networkInterfaceId()));
+    firstInterface(found).forEach(one -> ids.add(one.networkInterfaceId()));
     return Retagging.ec2(calls, attempt, ids, wanted);
   }
 
   private Uni<Void> groups(Account account, Instance found, Params.Instance wanted) {
     List<String> present = found.securityGroups().stream().map(GroupIdentifier::groupId).toList();
     boolean same = new HashSet<>(present).equals(new HashSet<>(wanted.securityGroups()));
-    return same || wanted.securityGroups().isEmpty()
-        ? Uni.createFrom().voidItem()
-        : calls
-            .ec2(
-                account,
-                AwsCalls.WRITE,
-                "ModifyInstanceAttribute of " + found.instanceId(),
-                ec2 ->
-                    ec2.modifyInstanceAttribute(
-                        r -> r.instanceId(found.instanceId()).groups(wanted.securityGroups())))
-            .replaceWithVoid();
+    if (same || wanted.securityGroups().isEmpty()) {
+      return Uni.createFrom().voidItem();
+    }
+    // EC2 refuses the call on the instance once a network plug-in has attached another interface.
+    if (found.networkInterfaces().size() > 1) {
+      String first = firstInterface(found).findFirst().orElseThrow().networkInterfaceId();
+      return calls
+          .ec2(
+              account,
+              AwsCalls.WRITE,
+              "ModifyNetworkInterfaceAttribute of " + first,
+              ec2 ->
+                  ec2.modifyNetworkInterfaceAttribute(
+                      r -> r.networkInterfaceId(first).groups(wanted.securityGroups())))
+          .replaceWithVoid();
+    }
+    return calls
+        .ec2(
+            account,
+            AwsCalls.WRITE,
+            "ModifyInstanceAttribute of " + found.instanceId(),
+            ec2 ->
+                ec2.modifyInstanceAttribute(
+                    r -> r.instanceId(found.instanceId()).groups(wanted.securityGroups())))
+        .replaceWithVoid();
   }
 
   private static PartOutcome outcome(Instance instance) {
@@ -333,15 +345,19 @@ public final class InstanceDriver extends Ec2Driver {
   static String ipv6(Instance instance) {
     return instance.ipv6Address() != null
         ? instance.ipv6Address()
-        : instance.networkInterfaces().stream()
-            .filter(
-                one ->
-                    one.attachment() != null
-                        && Integer.valueOf(0).equals(one.attachment().deviceIndex()))
+        : firstInterface(instance)
             .flatMap(one -> one.ipv6Addresses().stream())
             .map(address -> address.ipv6Address())
             .findFirst()
             .orElse(null);
+  }
+
+  private static Stream<InstanceNetworkInterface> firstInterface(Instance instance) {
+    return instance.networkInterfaces().stream()
+        .filter(
+            one ->
+                one.attachment() != null
+                    && Integer.valueOf(0).equals(one.attachment().deviceIndex()));
   }
 
   private static String zone(Instance instance) {

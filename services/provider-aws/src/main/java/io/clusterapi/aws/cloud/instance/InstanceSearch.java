@@ -2,6 +2,7 @@ package io.clusterapi.aws.cloud.instance;
 
 import io.clusterapi.aws.cloud.client.AwsCalls;
 import io.clusterapi.aws.cloud.client.AwsFailures;
+import io.clusterapi.aws.cloud.driver.PublicSubnets;
 import io.clusterapi.aws.planning.Params;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
@@ -9,13 +10,17 @@ import io.clusterapi.provider.part.Account;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import software.amazon.awssdk.services.ec2.model.Filter;
 import software.amazon.awssdk.services.ec2.model.SecurityGroup;
 import software.amazon.awssdk.services.ec2.model.Subnet;
 
 /** Finds the subnet and the security groups that a machine declares by filters. */
 final class InstanceSearch {
+  private static final String ZONE = "availability-zone";
+
   private final AwsCalls calls;
 
   InstanceSearch(AwsCalls calls) {
@@ -27,7 +32,7 @@ final class InstanceSearch {
     Params.Search search = instance.search();
     return search == null || search.subnet() == null
         ? Uni.createFrom().item(instance)
-        : subnet(account, search).map(found -> instance.in(found, instance.securityGroups()));
+        : subnet(account, instance).map(found -> instance.in(found, instance.securityGroups()));
   }
 
   /** The same instance with the security groups found added. */
@@ -43,21 +48,80 @@ final class InstanceSearch {
                 });
   }
 
-  /** The subnet with the first identifier, so that a repeated call names the same one. */
-  private Uni<String> subnet(Account account, Params.Search search) {
+  /**
+   * The subnet with the first identifier, so that a repeated call names the same one. The last
+   * filter for a zone is the failure domain, if the Machine has one. The provider applies that
+   * filter itself, so that a refusal can name both zones.
+   */
+  private Uni<String> subnet(Account account, Params.Instance instance) {
+    Params.Search search = instance.search();
+    Params.Filter last = search.subnet().get(search.subnet().size() - 1);
+    Optional<String> zone =
+        Optional.of(last)
+            .filter(filter -> filter.name().equals(ZONE))
+            .map(Params.Filter::values)
+            .filter(values -> values.size() == 1)
+            .map(values -> values.get(0))
+            .filter(name -> name.matches("[a-z0-9-]+"));
+    List<Params.Filter> others =
+        search.subnet().subList(0, search.subnet().size() - (zone.isPresent() ? 1 : 0));
     return calls
         .ec2(
             account,
             AwsCalls.READ,
-            "DescribeSubnets by spec.subnet.filters",
-            ec2 -> ec2.describeSubnets(r -> r.filters(filters(search.vpc(), search.subnet()))))
-        .map(
-            answer ->
-                answer.subnets().stream()
-                    .map(Subnet::subnetId)
-                    .sorted()
-                    .findFirst()
-                    .orElseThrow(() -> nothing("spec.subnet", search.subnet(), search.vpc())));
+            "DescribeSubnets by spec.subnet",
+            ec2 -> ec2.describeSubnets(r -> r.filters(filters(search.vpc(), others))))
+        .map(answer -> fitting(answer.subnets(), zone, instance))
+        .flatMap(
+            found ->
+                found.size() > 1 && Boolean.TRUE.equals(instance.publicIp())
+                    ? preferPublic(account, found)
+                    : Uni.createFrom().item(found.get(0)))
+        .map(Subnet::subnetId);
+  }
+
+  private static List<Subnet> fitting(
+      List<Subnet> all, Optional<String> zone, Params.Instance instance) {
+    boolean named = !instance.subnet().isEmpty();
+    List<Subnet> usable =
+        all.stream().filter(one -> named || !SubnetSearchDriver.isForPods(one)).toList();
+    if (usable.isEmpty()) {
+      throw named
+          ? AwsFailures.exception(
+              Category.NOT_YET,
+              "spec.subnet.id: the cluster's VPC has no subnet %s: name another in a new template"
+                  .formatted(instance.subnet()))
+          : nothing(
+              "spec.subnet",
+              instance.search().subnet(),
+              instance.search().vpc(),
+              "correct the filters in a new template. Subnets for Pods do not count");
+    }
+    List<Subnet> found =
+        usable.stream()
+            .filter(one -> zone.map(one.availabilityZone()::equals).orElse(true))
+            .sorted(Comparator.comparing(Subnet::subnetId))
+            .toList();
+    if (!found.isEmpty()) {
+      return found;
+    }
+    String zones =
+        String.join(
+            ", ", usable.stream().map(Subnet::availabilityZone).distinct().sorted().toList());
+    throw named
+        ? AwsFailures.exception(
+            Category.INVALID,
+            "spec.subnet.id: %s is in %s, but the Machine's failure domain is %s: use a new template without spec.subnet, or with filters that match a subnet in each zone, and delete this Machine"
+                .formatted(instance.subnet(), zones, zone.orElseThrow()))
+        : AwsFailures.exception(
+            Category.NOT_YET,
+            "spec.subnet.filters: the Machine must run in %s, but the matching subnets are in %s: let a subnet of its zone match, or correct the filters in a new template"
+                .formatted(zone.orElseThrow(), zones));
+  }
+
+  private Uni<Subnet> preferPublic(Account account, List<Subnet> found) {
+    return PublicSubnets.of(calls, account, found.get(0).vpcId())
+        .map(open -> found.stream().filter(open::contains).findFirst().orElse(found.get(0)));
   }
 
   private Uni<List<String>> groups(Account account, Params.Search search) {
@@ -81,25 +145,31 @@ final class InstanceSearch {
         .map(
             answer -> {
               if (answer.securityGroups().isEmpty()) {
-                throw nothing("spec.additionalSecurityGroups[]", wanted, search.vpc());
+                throw nothing(
+                    "spec.additionalSecurityGroups[]", wanted, search.vpc(), "correct the filters");
               }
               return answer.securityGroups().stream().map(SecurityGroup::groupId).sorted().toList();
             });
   }
 
   static List<Filter> filters(String vpc, List<Params.Filter> wanted) {
-    List<Filter> filters = new ArrayList<>(List.of(AwsCalls.filter("vpc-id", vpc)));
+    List<Filter> filters = new ArrayList<>();
+    // The provider does not know the VPC of a cluster that another program manages.
+    if (!vpc.isEmpty()) {
+      filters.add(AwsCalls.filter("vpc-id", vpc));
+    }
     wanted.stream()
-        .filter(filter -> !filter.name().equals("vpc-id"))
+        .filter(filter -> vpc.isEmpty() || !filter.name().equals("vpc-id"))
         .map(filter -> Filter.builder().name(filter.name()).values(filter.values()).build())
         .forEach(filters::add);
     return filters;
   }
 
-  static CloudException nothing(String field, List<Params.Filter> wanted, String vpc) {
+  static CloudException nothing(
+      String field, List<Params.Filter> wanted, String vpc, String remedy) {
     return AwsFailures.exception(
         Category.NOT_YET,
-        "%s.filters: nothing in the cluster's VPC %s matches %s: correct the filters"
+        "%s.filters: nothing in the cluster's VPC %s matches %s: %s"
             .formatted(
                 field,
                 vpc,
@@ -107,6 +177,7 @@ final class InstanceSearch {
                     " and ",
                     wanted.stream()
                         .map(filter -> filter.name() + "=" + String.join("|", filter.values()))
-                        .toList())));
+                        .toList()),
+                remedy));
   }
 }

@@ -46,14 +46,19 @@ public final class SubnetSearchDriver extends LookedUpDriver {
             answer -> {
               List<String> found =
                   answer.subnets().stream()
-                      .filter(subnet -> !subnet.tags().contains(FOR_PODS))
+                      .filter(subnet -> !isForPods(subnet))
                       .map(Subnet::subnetId)
                       .sorted()
                       .toList();
               if (found.isEmpty()) {
-                throw InstanceSearch.nothing("spec.subnets[]", search.filters(), search.vpc());
+                throw InstanceSearch.nothing(
+                    "spec.subnets[]", search.filters(), search.vpc(), "correct the filters");
               }
               return Optional.of(String.join(",", found));
             });
+  }
+
+  static boolean isForPods(Subnet subnet) {
+    return subnet.tags().contains(FOR_PODS);
   }
 }

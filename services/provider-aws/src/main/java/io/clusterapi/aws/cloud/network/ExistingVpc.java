@@ -2,7 +2,7 @@ package io.clusterapi.aws.cloud.network;
 
 import io.clusterapi.aws.cloud.client.AwsCalls;
 import io.clusterapi.aws.cloud.client.AwsFailures;
-import io.clusterapi.aws.planning.AwsTags;
+import io.clusterapi.aws.cloud.driver.PublicSubnets;
 import io.clusterapi.aws.planning.ExistingNetwork;
 import io.clusterapi.aws.planning.Ipv6;
 import io.clusterapi.aws.planning.Params;
@@ -17,8 +17,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import software.amazon.awssdk.services.ec2.model.RouteTable;
 import software.amazon.awssdk.services.ec2.model.Subnet;
+import software.amazon.awssdk.services.ec2.model.Tag;
 import software.amazon.awssdk.services.ec2.model.Vpc;
 
 /** Looks up an existing VPC and those of its subnets that the cluster uses. */
@@ -41,25 +41,7 @@ final class ExistingVpc {
             AwsCalls.READ,
             "DescribeVpcs " + id,
             ec2 -> ec2.describeVpcs(r -> r.filters(AwsCalls.filter("vpc-id", id))))
-        .map(answer -> answer.vpcs().stream().findFirst())
-        .invoke(found -> found.ifPresent(ExistingVpc::mustNotBeAClusters));
-  }
-
-  // The VPC of a cluster is deleted with that cluster. And if an AWSCluster were lost and declared
-  // again, nobody would delete its first VPC.
-  private static void mustNotBeAClusters(Vpc vpc) {
-    vpc.tags().stream()
-        .filter(tag -> tag.key().equals(AwsTags.OWNER_UID))
-        .findFirst()
-        .ifPresent(
-            tag -> {
-              throw AwsFailures.exception(
-                  Category.INVALID,
-                  ("spec.network.vpc.id: wanted a VPC that belongs to no cluster, found %s "
-                          + "with the tag %s=%s: leave the field out, or remove the tag to keep the "
-                          + "VPC")
-                      .formatted(vpc.vpcId(), tag.key(), tag.value()));
-            });
+        .map(answer -> answer.vpcs().stream().findFirst());
   }
 
   /** Describes the VPC: its range, and zone, range and visibility of each subnet. */
@@ -69,12 +51,12 @@ final class ExistingVpc {
     return vpc(attempt, id)
         .flatMap(
             vpc ->
-                subnets(attempt, id, wanted.subnets())
+                subnets(attempt, id, wanted.subnets(), vpc.map(Vpc::tags).orElse(List.of()))
                     .flatMap(
                         subnets ->
-                            tables(attempt, id)
+                            PublicSubnets.of(calls, attempt.account(), id)
                                 .map(
-                                    tables -> {
+                                    open -> {
                                       Map<String, String> attributes = new HashMap<>();
                                       attributes.put("cidr", vpc.map(Vpc::cidrBlock).orElse(""));
                                       if (ipv6) {
@@ -83,7 +65,7 @@ final class ExistingVpc {
                                             vpc.flatMap(VpcDriver::ipv6Range)
                                                 .orElseThrow(() -> lacksRange(id)));
                                       }
-                                      attributes.put("subnets", text(subnets, tables, ipv6));
+                                      attributes.put("subnets", text(subnets, open, ipv6));
                                       return PartOutcome.ready(id, attributes);
                                     })));
   }
@@ -103,11 +85,12 @@ final class ExistingVpc {
     return AwsFailures.exception(
         Category.NOT_YET,
         ("spec.network.vpc.ipv6: wanted an IPv4 and an IPv6 range in the VPC and in each subnet,"
-                + " found only one in %s: add the other, or leave the field out")
+                + " found only one in %s: add the other range in AWS")
             .formatted(id));
   }
 
-  private Uni<List<Subnet>> subnets(PartTry attempt, String vpc, List<String> wanted) {
+  private Uni<List<Subnet>> subnets(
+      PartTry attempt, String vpc, List<String> wanted, List<Tag> vpcTags) {
     return calls
         .ec2(
             attempt.account(),
@@ -116,6 +99,7 @@ final class ExistingVpc {
             ec2 -> ec2.describeSubnets(r -> r.filters(AwsCalls.filter("vpc-id", vpc))))
         .map(
             answer -> {
+              VpcGuests.refuseNamesake(attempt, vpc, vpcTags, answer.subnets());
               List<Subnet> found =
                   answer.subnets().stream()
                       .filter(subnet -> wanted.contains(subnet.subnetId()))
@@ -136,17 +120,7 @@ final class ExistingVpc {
             });
   }
 
-  private Uni<List<RouteTable>> tables(PartTry attempt, String vpc) {
-    return calls
-        .ec2(
-            attempt.account(),
-            AwsCalls.READ,
-            "DescribeRouteTables of " + vpc,
-            ec2 -> ec2.describeRouteTables(r -> r.filters(AwsCalls.filter("vpc-id", vpc))))
-        .map(answer -> answer.routeTables());
-  }
-
-  private static String text(List<Subnet> subnets, List<RouteTable> tables, boolean ipv6) {
+  private static String text(List<Subnet> subnets, PublicSubnets open, boolean ipv6) {
     return String.join(
         ",",
         subnets.stream()
@@ -155,29 +129,8 @@ final class ExistingVpc {
                     ExistingNetwork.describe(
                         subnet.subnetId(),
                         subnet.availabilityZone(),
-                        isPublic(subnet, tables),
+                        open.contains(subnet),
                         ipv6 ? bothRanges(subnet) : subnet.cidrBlock()))
             .toList());
-  }
-
-  /** A subnet is public if one of its routes leads to an internet gateway. */
-  private static boolean isPublic(Subnet subnet, List<RouteTable> tables) {
-    Optional<RouteTable> own =
-        tables.stream()
-            .filter(
-                table ->
-                    table.associations().stream()
-                        .anyMatch(a -> subnet.subnetId().equals(a.subnetId())))
-            .findFirst();
-    return own.or(() -> tables.stream().filter(ExistingVpc::isMain).findFirst())
-        .map(
-            table ->
-                table.routes().stream()
-                    .anyMatch(r -> r.gatewayId() != null && r.gatewayId().startsWith("igw-")))
-        .orElse(false);
-  }
-
-  private static boolean isMain(RouteTable table) {
-    return table.associations().stream().anyMatch(a -> Boolean.TRUE.equals(a.main()));
   }
 }

@@ -207,8 +207,15 @@ public final class RouteTableDriver extends Ec2Driver {
                 ec2 -> ec2.associateRouteTable(r -> r.routeTableId(id).subnetId(subnet))));
   }
 
+  /**
+   * Gateways and subnets outlive the tables, so this wait keeps the whole network for its guests.
+   */
   @Override
   public Uni<PartOutcome> delete(PartTry attempt, String id) {
+    return VpcGuests.requireNone(calls, attempt).chain(() -> remove(attempt, id));
+  }
+
+  private Uni<PartOutcome> remove(PartTry attempt, String id) {
     // A describe call may miss an existing table: only its deletion proves that it is gone.
     return LimitedCalls.absentIfUnknown(read(attempt.account(), id))
         .flatMap(

@@ -1,0 +1,83 @@
+package io.clusterapi.aws.cloud.network;
+
+import io.clusterapi.aws.cloud.client.AwsCalls;
+import io.clusterapi.aws.cloud.client.AwsFailures;
+import io.clusterapi.aws.planning.AwsTags;
+import io.clusterapi.aws.planning.PartKinds;
+import io.clusterapi.provider.driver.CloudFailure.Category;
+import io.clusterapi.provider.driver.PartTry;
+import io.smallrye.mutiny.Uni;
+import java.util.List;
+import java.util.Map;
+import software.amazon.awssdk.services.ec2.model.SecurityGroup;
+import software.amazon.awssdk.services.ec2.model.Subnet;
+import software.amazon.awssdk.services.ec2.model.Tag;
+
+/** The rules for clusters that live in the VPC of another cluster. */
+final class VpcGuests {
+  private static final int MOST_NAMED = 5;
+
+  private VpcGuests() {}
+
+  /**
+   * Two clusters of one name would delete each other's load balancers for Services. The namesake
+   * may also be a lost predecessor, whose VPC nobody would ever delete.
+   */
+  static void refuseNamesake(PartTry attempt, String vpc, List<Tag> vpcTags, List<Subnet> subnets) {
+    String name = attempt.owner().cluster();
+    Map<String, String> ofName = new AwsTags(name, "", null).kubernetesCluster();
+    if (isMarked(vpcTags)
+        && subnets.stream()
+            .anyMatch(one -> isMarked(one.tags()) && AwsCalls.tagged(one.tags(), ofName))) {
+      throw AwsFailures.exception(
+          Category.NOT_YET,
+          "spec.network.vpc.id: %s belongs to a cluster that is also named %s: create this cluster again with another name. If that cluster no longer exists, remove the tag %s from the VPC instead"
+              .formatted(vpc, name, AwsTags.OWNER_UID));
+    }
+  }
+
+  private static boolean isMarked(List<Tag> tags) {
+    return tags.stream().anyMatch(tag -> tag.key().equals(AwsTags.OWNER_UID));
+  }
+
+  /**
+   * Fails while another cluster has security groups in the VPC. AWS itself would let the owner
+   * delete the routes and NAT gateways that this guest needs.
+   */
+  static Uni<Void> requireNone(AwsCalls calls, PartTry attempt) {
+    String vpc = attempt.input(PartKinds.KEY_VPC);
+    return calls
+        .ec2(
+            attempt.account(),
+            AwsCalls.READ,
+            "DescribeSecurityGroups of " + vpc,
+            ec2 -> ec2.describeSecurityGroups(r -> r.filters(AwsCalls.filter("vpc-id", vpc))))
+        .map(answer -> guests(attempt, answer.securityGroups()))
+        .invoke(
+            guests -> {
+              if (!guests.isEmpty()) {
+                throw AwsFailures.exception(
+                    Category.IN_USE,
+                    "The VPC %s is still used by %s: delete these guests, or the security groups that they have left"
+                        .formatted(vpc, String.join(", ", guests)));
+              }
+            })
+        .replaceWithVoid();
+  }
+
+  private static List<String> guests(PartTry attempt, List<SecurityGroup> groups) {
+    String prefix = AwsTags.ofCluster("");
+    return groups.stream()
+        .map(SecurityGroup::tags)
+        .filter(tags -> !AwsCalls.tagged(tags, Map.of(AwsTags.OWNER_UID, attempt.owner().mark())))
+        .flatMap(List::stream)
+        .filter(tag -> tag.key().startsWith(prefix) && "owned".equals(tag.value()))
+        .map(tag -> tag.key().substring(prefix.length()))
+        .filter(name -> !name.equals(attempt.owner().cluster()))
+        .distinct()
+        .sorted()
+        .limit(MOST_NAMED)
+        .map(name -> "Cluster " + name)
+        .toList();
+  }
+}
