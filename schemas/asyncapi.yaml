@@ -2460,6 +2460,24 @@ components:
               type: boolean
               doc: "While true, rollouts are paused."
               default: false
+            - name: infrastructureRef
+              type:
+                - "null"
+                - type: record
+                  name: Reference
+                  doc: A typed reference inside one namespace.
+                  fields:
+                    - name: apiGroup
+                      type: string
+                      doc: "API group, empty for the core group."
+                    - name: kind
+                      type: string
+                      doc: Kind referred to.
+                    - name: name
+                      type: string
+                      doc: Name referred to.
+              doc: Infrastructure template of its Machines; null in states that releases up to 0.5 published.
+              default: null
     MachineDeploymentObserved:
       name: io.clusterapi.events.MachineDeploymentObserved
       title: MachineDeploymentObserved

@@ -3,6 +3,7 @@ package io.clusterapi.provider.lifecycle;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.ClusterObserved;
 import io.clusterapi.events.DeletionStage;
+import io.clusterapi.events.MachineDeploymentDesired;
 import io.clusterapi.events.ResourceChanged;
 import io.clusterapi.loop.credential.Logins;
 import io.clusterapi.loop.plan.ClusterSnapshot;
@@ -297,6 +298,7 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
     if (change instanceof org.apache.avro.specific.SpecificRecord) {
       return change instanceof ClusterDesired
           || change instanceof ClusterObserved
+          || change instanceof MachineDeploymentDesired
           || change instanceof ResourceChanged;
     }
     return true;

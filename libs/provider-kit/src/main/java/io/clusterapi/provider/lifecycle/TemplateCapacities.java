@@ -1,8 +1,10 @@
 package io.clusterapi.provider.lifecycle;
 
+import io.clusterapi.events.MachineDeploymentDesired;
 import io.clusterapi.loop.plan.ClusterOwner;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Effect;
+import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.provider.part.PartSpec;
 import io.clusterapi.provider.part.Parts;
@@ -49,14 +51,21 @@ public record TemplateCapacities<T extends HasMetadata>(
 
   /**
    * The templates that are named after the cluster, as those of upstream's flavors and of a class
-   * are, and those of its machines. Reading all templates of the namespace would plan every cluster
-   * there again whenever a template changes.
+   * are, and those of its machines and MachineDeployments. Reading all templates of the namespace
+   * would plan every cluster there again whenever a template changes.
    */
   private Stream<T> templates(ClusterSnapshot snapshot, Class<? extends HasMetadata> machineType) {
-    return Stream.concat(
+    return Stream.of(
             snapshot.sharedNamedAfterCluster(type).stream()
                 .map(template -> template.getMetadata().getName()),
-            ClusterOwner.templatesOf(snapshot, machineType))
+            ClusterOwner.templatesOf(snapshot, machineType),
+            snapshot.views(MachineDeploymentDesired.class).stream()
+                .map(MachineDeploymentDesired::getInfrastructureRef)
+                .filter(
+                    template ->
+                        template != null && template.getKind().equals(Kinds.of(type).kind()))
+                .map(template -> template.getName()))
+        .flatMap(names -> names)
         .distinct()
         .flatMap(name -> snapshot.sharedNamed(type, name).stream());
   }

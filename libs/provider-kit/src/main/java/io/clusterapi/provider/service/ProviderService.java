@@ -2,6 +2,7 @@ package io.clusterapi.provider.service;
 
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.ClusterObserved;
+import io.clusterapi.events.MachineDeploymentDesired;
 import io.clusterapi.events.MachineDesired;
 import io.clusterapi.events.MachineObserved;
 import io.clusterapi.events.Meta;
@@ -13,6 +14,7 @@ import io.clusterapi.loop.plan.Published;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.provider.lifecycle.Adoption;
+import io.clusterapi.provider.lifecycle.DeclaredCapacityController;
 import io.clusterapi.provider.lifecycle.DeprovisionMachineHandler;
 import io.clusterapi.provider.lifecycle.InfraClusterController;
 import io.clusterapi.provider.lifecycle.InfraMachineController;
@@ -61,6 +63,8 @@ public abstract class ProviderService<
               "failureDomains"),
           MachineDesired.class,
           Set.of("providerId"),
+          MachineDeploymentDesired.class,
+          Set.of("replicas", "version", "paused"),
           MachineObserved.class,
           Set.of(
               "phase",
@@ -152,6 +156,10 @@ public abstract class ProviderService<
                 Topics.MACHINE_DESIRED,
                 Topics.MACHINE_OBSERVED,
                 Topics.RESOURCE_CHANGED));
+    // Unless templates state their capacity, a cluster looks it up for its MachineDeployments.
+    if (furtherControllers().stream().noneMatch(DeclaredCapacityController.class::isInstance)) {
+      all.add(Topics.MACHINEDEPLOYMENT_DESIRED);
+    }
     if (!poolControllers().isEmpty()) {
       all.addAll(Set.of(Topics.MACHINEPOOL_DESIRED, Topics.POOLINSTANCES_DESIRED));
     }

@@ -140,6 +140,7 @@ public final class MachineEvents {
         .setReplicas(number(deployment.getSpec().replicas, 1))
         .setVersion(text(deployment.getSpec().template.spec.version))
         .setPaused(Boolean.TRUE.equals(deployment.getSpec().paused))
+        .setInfrastructureRef(reference(deployment.getSpec().template.spec.infrastructureRef))
         .build();
   }
 
