@@ -44,6 +44,9 @@ final class RecordFactory {
   private static final JsonPointer MACHINE_TEMPLATE_KIND =
       JsonPointer.compile("/spec/machineTemplate/spec/infrastructureRef/kind");
 
+  private static final JsonPointer WORKER_TEMPLATE_KIND =
+      JsonPointer.compile("/spec/template/spec/infrastructureRef/kind");
+
   private final String service;
   private final EventCodec codec;
   private final Map<Class<?>, Published<?>> published = new HashMap<>();
@@ -222,13 +225,19 @@ final class RecordFactory {
         entry.isDeletion() ? Optional.of(entry.resource().uid()) : Optional.empty());
   }
 
-  // Clusters and Machines name a kind. A control plane names the template of its machines' kind.
+  // Clusters and Machines name a kind. Control planes and MachineDeployments name its template.
   private static Optional<String> infrastructure(JournalEntry entry) {
     if (!entry.isResource()) {
       return Optional.empty();
     }
     var object = entry.resource().object();
-    String template = object.at(MACHINE_TEMPLATE_KIND).asText();
+    String template =
+        object
+            .at(
+                entry.resource().kind().kind().equals("MachineDeployment")
+                    ? WORKER_TEMPLATE_KIND
+                    : MACHINE_TEMPLATE_KIND)
+            .asText();
     return Optional.of(
             template.isEmpty()
                 ? object.at(INFRASTRUCTURE_KIND).asText()
