@@ -103,6 +103,10 @@ record Operator(Stack stack, String namespace, Path home) {
     read(manifests).apply(stack.api(), line -> {});
   }
 
+  void apply(String manifests, Map<String, String> settings) {
+    read(manifests, settings).apply(stack.api(), line -> {});
+  }
+
   /** The lines of a dry run on the server. */
   List<String> tryOut(String manifests) {
     List<String> lines = new ArrayList<>();
@@ -112,8 +116,12 @@ record Operator(Stack stack, String namespace, Path home) {
 
   /** Sends a merge patch for an object of the core group. */
   void patch(String kind, String name, String yaml) {
+    patch(CORE, kind, name, yaml);
+  }
+
+  void patch(String apiVersion, String kind, String name, String yaml) {
     ObjectNode patch = (ObjectNode) Manifests.value(yaml, Limits.DEFAULT);
-    assertThat(stack.api().patch(CORE, kind, namespace, name, patch)).isPresent();
+    assertThat(stack.api().patch(apiVersion, kind, namespace, name, patch)).isPresent();
   }
 
   Optional<ObjectNode> find(String apiVersion, String kind, String name) {
