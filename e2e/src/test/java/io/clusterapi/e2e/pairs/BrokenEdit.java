@@ -8,6 +8,9 @@ import static io.clusterapi.e2e.stack.TestCluster.CORE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.ApiClient;
+import io.clusterapi.model.conditions.Conditions;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -27,6 +30,7 @@ final class BrokenEdit implements Action.Errand {
   private final String kind;
   private final ObjectNode working;
   private boolean broken = true;
+  private boolean nodesLeft = true;
 
   BrokenEdit(Site site) {
     this.site = site;
@@ -38,7 +42,7 @@ final class BrokenEdit implements Action.Errand {
   }
 
   @Override
-  public boolean advance() {
+  public boolean advance() throws IOException {
     if (site.deleted) {
       return true;
     }
@@ -50,7 +54,8 @@ final class BrokenEdit implements Action.Errand {
       broken = false;
     }
     if (site.api().list(CONTROL_PLANE, "KubeadmControlPlane", NAMESPACE).items().stream()
-        .anyMatch(BrokenEdit::hasTypo)) {
+            .anyMatch(BrokenEdit::hasTypo)
+        && !isMendHeld()) {
       return false;
     }
     List<ObjectNode> failed =
@@ -60,7 +65,31 @@ final class BrokenEdit implements Action.Errand {
     failed.forEach(
         config ->
             site.api().delete(CORE, "Machine", NAMESPACE, config.at("/metadata/name").asText()));
+    nodesLeft |= !failed.isEmpty();
+    if (nodesLeft && failed.isEmpty()) {
+      deleteTheirNodes();
+      nodesLeft = false;
+    }
     return failed.isEmpty();
+  }
+
+  /** A topology takes the edit back only together with its held upgrade. */
+  private boolean isMendHeld() {
+    return site.cluster()
+        .cluster()
+        .filter(
+            cluster ->
+                Conditions.reason(Conditions.read(cluster), "TopologyReconciled")
+                    .equals("RolloutHeld"))
+        .isPresent();
+  }
+
+  /** No Machine knows these Nodes. A pre-flight and a rotation would ask for their deletion. */
+  private void deleteTheirNodes() throws IOException {
+    ApiClient workload = site.workload();
+    workload.list("v1", "Node", "").items().stream()
+        .filter(BrokenEdit::hasTypo)
+        .forEach(node -> workload.delete("v1", "Node", "", node.at("/metadata/name").asText()));
   }
 
   private static boolean hasTypo(ObjectNode object) {

@@ -95,6 +95,11 @@ final class Site implements AutoCloseable {
     return new TestCluster(plane, NAMESPACE, NAME);
   }
 
+  ApiClient workload() throws IOException {
+    return ApiClient.of(
+        Files.writeString(folder.resolve("workload.kubeconfig"), cluster().kubeconfig()));
+  }
+
   /** An empty plane in the same clouds, with the same folder of snapshots. */
   Stack newPlane() {
     later.add(first.secondPlane());

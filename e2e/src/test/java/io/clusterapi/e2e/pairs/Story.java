@@ -23,7 +23,6 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.vertx.VertxHttpClientFactory;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -92,7 +91,7 @@ final class Story {
     site.create();
     site.cluster().awaitReady(site.controlPlane, site.allWorkers());
     firstKubeconfig = site.cluster().kubeconfig();
-    workload()
+    site.workload()
         .create(
             yaml("{apiVersion: v1, kind: ConfigMap, metadata: {namespace: default, name: data}}"));
     site.takeSnapshot();
@@ -205,7 +204,7 @@ final class Story {
     for (ObjectNode order : site.api().list(OPERATIONS, "CredentialRotation", NAMESPACE).items()) {
       String message = OperationObjects.describe(order);
       if (message.contains("delete each Node whose host is gone")) {
-        ApiClient workload = workload();
+        ApiClient workload = site.workload();
         for (ObjectNode node : workload.list("v1", "Node", "").items()) {
           String name = node.at("/metadata/name").asText();
           if (message.contains(name) && !Site.is(node, "Ready")) {
@@ -243,15 +242,10 @@ final class Story {
       errands.add(Action.RESTORE.begin(site, "last"));
       await();
     }
-    assertThat(workload().get("v1", "ConfigMap", NAMESPACE, "data")).isPresent();
+    assertThat(site.workload().get("v1", "ConfigMap", NAMESPACE, "data")).isPresent();
     assertThat(isAccepted(firstKubeconfig))
         .as("the first key works, unless it was retired")
         .isEqualTo(!actions.contains(Action.ROTATE));
-  }
-
-  private ApiClient workload() throws IOException {
-    return ApiClient.of(
-        Files.writeString(site.folder.resolve("workload.kubeconfig"), site.cluster().kubeconfig()));
   }
 
   /** The holder of a leaked key does not care who signed the server's certificate. */

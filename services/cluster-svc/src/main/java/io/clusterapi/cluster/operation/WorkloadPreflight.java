@@ -77,7 +77,9 @@ final class WorkloadPreflight {
       } catch (WorkloadException e) {
         silent.add(
             UpgradeRisk.APIS.unknown(
-                "API server of Node " + node, "Not checked: " + e.getMessage(), REMEDY));
+                "API server of Node " + node,
+                "Not checked: " + e.getMessage(),
+                REMEDY + ". If its host is gone, delete the Node"));
       }
     }
     if (answers.isEmpty()) {
