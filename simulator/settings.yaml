@@ -41,5 +41,8 @@ Simulator:
   capi.simulator.workload.delete-nodes:
     default: '`true`'
     meaning: Whether an installed cloud controller manager deletes Nodes of destroyed machines.
+  capi.simulator.workload.strict-nodes:
+    default: '`false`'
+    meaning: Whether Nodes stay NotReady without a network plug-in, and take only a real program for their cloud controller ([rules](../../simulator/README.md#strict-nodes)).
   capi.simulator.workload.images: YAML file of the images whose containers run as processes ([format](../../simulator/README.md#pods-as-processes)).
   capi.simulator.host-cluster: Where to write the kubeconfig of a simulated cluster without a cloud, which then runs, too.

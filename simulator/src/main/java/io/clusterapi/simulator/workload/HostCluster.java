@@ -72,7 +72,7 @@ public final class HostCluster implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException("cannot make the folder " + folder, e);
     }
-    return new HostCluster(folder, settings);
+    return new HostCluster(folder, settings.withLenientNodes());
   }
 
   private static Machine machine() {

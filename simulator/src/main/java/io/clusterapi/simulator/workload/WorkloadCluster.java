@@ -91,6 +91,7 @@ final class WorkloadCluster implements ServedCluster {
         new Controllers(
             writer,
             around.settings().deleteNodes(),
+            around.settings().strictNodes(),
             authorityPem,
             images,
             PodAddresses.get()::next,

@@ -18,6 +18,8 @@ import java.util.Properties;
  *     which time the member has neither name nor vote; seconds in a real cluster, none by default
  * @param deleteNodes whether an installed cloud controller manager deletes Nodes of destroyed
  *     machines
+ * @param strictNodes whether Nodes need a network plug-in, and a cloud controller that is more than
+ *     a name
  * @param images the images whose containers run as processes of this machine; without any, every
  *     Pod pretends to run
  */
@@ -27,6 +29,7 @@ public record WorkloadSettings(
     Duration notReadyDelay,
     Duration etcdStart,
     boolean deleteNodes,
+    boolean strictNodes,
     Images images) {
 
   private static final String PREFIX = "capi.simulator.workload.";
@@ -34,7 +37,7 @@ public record WorkloadSettings(
   /**
    * The defaults, changed by the properties {@code capi.simulator.workload.*}: {@code
    * init-timeout}, {@code join-timeout}, {@code node-silence} and {@code etcd-start} in ms, {@code
-   * delete-nodes} true or false, {@code images} a file.
+   * delete-nodes} and {@code strict-nodes} true or false, {@code images} a file.
    *
    * @throws IllegalArgumentException naming the property that is wrong
    */
@@ -46,6 +49,7 @@ public record WorkloadSettings(
         millis(properties, "node-silence", otherwise.notReadyDelay()),
         millis(properties, "etcd-start", otherwise.etcdStart()),
         flag(properties, "delete-nodes", otherwise.deleteNodes()),
+        flag(properties, "strict-nodes", otherwise.strictNodes()),
         images(properties));
   }
 
@@ -82,12 +86,19 @@ public record WorkloadSettings(
         Duration.ZERO,
         Duration.ZERO,
         true,
+        false,
         Images.NONE);
   }
 
   /** The same, with Pods of these images as processes. */
   public WorkloadSettings withImages(Images known) {
     return new WorkloadSettings(
-        initTimeout, joinTimeout, notReadyDelay, etcdStart, deleteNodes, known);
+        initTimeout, joinTimeout, notReadyDelay, etcdStart, deleteNodes, strictNodes, known);
+  }
+
+  /** The same for a cluster that comes with its network. */
+  WorkloadSettings withLenientNodes() {
+    return new WorkloadSettings(
+        initTimeout, joinTimeout, notReadyDelay, etcdStart, deleteNodes, false, images);
   }
 }

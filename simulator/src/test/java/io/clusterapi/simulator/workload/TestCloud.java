@@ -67,7 +67,7 @@ final class TestCloud implements Endpoints, Machines, AutoCloseable {
   TestCloud(Path folder, Duration timeout, Duration etcdStart) {
     this.folder = folder;
     this.settings =
-        new WorkloadSettings(timeout, timeout, Duration.ZERO, etcdStart, true, Images.NONE);
+        new WorkloadSettings(timeout, timeout, Duration.ZERO, etcdStart, true, false, Images.NONE);
     this.ledger = Ledger.open(folder.resolve("ledger.jsonl"), Clock.systemUTC());
     startClusters();
   }

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -25,15 +26,20 @@ record CloudControllers(boolean managerRuns, boolean managesNodes, Set<String> n
   private static final String CONTROLLERS_ARGUMENT = "--controllers=";
   private static final String WITHOUT_NODES = "-cloud-node";
 
-  static CloudControllers of(Writer writer) {
+  /**
+   * @param strict whether a workload counts by the program that it runs; else its name suffices
+   */
+  static CloudControllers of(Writer writer, boolean strict) {
     boolean manager = false;
     boolean managesNodes = false;
     Set<String> nodeManagers = new HashSet<>();
     for (ObjectNode workload : workloads(writer)) {
-      String name = workload.at("/metadata/name").asText();
+      String name = strict ? programs(workload) : workload.at("/metadata/name").asText();
       if (name.contains(NODE_MANAGER)) {
         nodeManagers.add(workload.at("/metadata/uid").asText());
-      } else if (MANAGERS.stream().anyMatch(name::contains) && runs(workload)) {
+      } else if (MANAGERS.stream().anyMatch(name::contains)
+          && runs(workload)
+          && (!strict || namesCloud(workload))) {
         manager = true;
         managesNodes |= !leavesNodes(workload);
       }
@@ -60,14 +66,35 @@ record CloudControllers(boolean managerRuns, boolean managesNodes, Set<String> n
     return status.path("numberReady").asInt() + status.path("readyReplicas").asInt() > 0;
   }
 
-  // Azure's leaves nodes to the pod that runs on each: --controllers=*,-cloud-node.
-  private static boolean leavesNodes(JsonNode workload) {
-    return Json.stream(workload.at("/spec/template/spec/containers"))
+  /** The images and the first words of the commands. */
+  private static String programs(JsonNode workload) {
+    return containers(workload)
+        .map(
+            container ->
+                container.path("image").asText() + " " + container.at("/command/0").asText())
+        .collect(Collectors.joining(" "));
+  }
+
+  private static boolean namesCloud(JsonNode workload) {
+    return arguments(workload).anyMatch(argument -> argument.contains("--cloud-provider"));
+  }
+
+  private static Stream<JsonNode> containers(JsonNode workload) {
+    return Json.stream(workload.at("/spec/template/spec/containers"));
+  }
+
+  private static Stream<String> arguments(JsonNode workload) {
+    return containers(workload)
         .flatMap(
             container ->
                 Stream.concat(
                     Json.stream(container.path("command")), Json.stream(container.path("args"))))
-        .map(JsonNode::asText)
+        .map(JsonNode::asText);
+  }
+
+  // Azure's leaves nodes to the pod that runs on each: --controllers=*,-cloud-node.
+  private static boolean leavesNodes(JsonNode workload) {
+    return arguments(workload)
         .filter(argument -> argument.startsWith(CONTROLLERS_ARGUMENT))
         .flatMap(
             argument -> Arrays.stream(argument.substring(CONTROLLERS_ARGUMENT.length()).split(",")))

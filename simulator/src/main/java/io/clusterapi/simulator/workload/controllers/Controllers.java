@@ -27,6 +27,7 @@ public final class Controllers {
           "replicasets",
           "statefulsets",
           "daemonsets",
+          NetworkPlugins.INSTALLATIONS,
           "poddisruptionbudgets");
 
   private static final Set<String> OWNERS_OF_PODS = Set.of("apps", "batch");
@@ -51,6 +52,7 @@ public final class Controllers {
   /**
    * @param deleteNodes whether an installed cloud controller manager deletes nodes whose machine is
    *     destroyed
+   * @param strictNodes whether Nodes need a network plug-in and a real cloud controller
    * @param authorityPem the cluster CA, published to every namespace
    * @param images which Pods run as processes; without any, only what simulated clouds need acts
    * @param addresses gives loopback addresses that nobody has
@@ -59,12 +61,13 @@ public final class Controllers {
   public Controllers(
       Writer writer,
       boolean deleteNodes,
+      boolean strictNodes,
       String authorityPem,
       Images images,
       Supplier<String> addresses,
       Consumer<Duration> wake) {
     this.writer = writer;
-    this.nodes = new NodeController(writer, deleteNodes);
+    this.nodes = new NodeController(writer, deleteNodes, strictNodes);
     this.staticPods = new StaticPods(writer);
     this.processes = !images.byName().isEmpty();
     this.workloads = new WorkloadController(writer, images);

@@ -12,22 +12,28 @@ import java.util.Map;
 final class NodeController {
   private static final String UNINITIALIZED = "node.cloudprovider.kubernetes.io/uninitialized";
   private static final String UNREACHABLE = "node.kubernetes.io/unreachable";
+  private static final String NOT_READY = "node.kubernetes.io/not-ready";
 
   private final Writer writer;
   private final boolean deleteNodes;
+  private final boolean strict;
   private CloudControllers known;
+  private NetworkPlugins knownPlugins;
 
   /**
    * @param deleteNodes whether the cloud controller manager deletes nodes of destroyed machines
    */
-  NodeController(Writer writer, boolean deleteNodes) {
+  NodeController(Writer writer, boolean deleteNodes, boolean strict) {
     this.writer = writer;
     this.deleteNodes = deleteNodes;
+    this.strict = strict;
   }
 
   void reconcile(Map<String, NodeHost> hosts, Changes changes) {
-    CloudControllers cloud = CloudControllers.of(writer);
-    if (!cloud.equals(known)) {
+    CloudControllers cloud = CloudControllers.of(writer, strict);
+    NetworkPlugins plugins = NetworkPlugins.of(writer, strict);
+    if (!cloud.equals(known) || !plugins.equals(knownPlugins)) {
+      knownPlugins = plugins;
       known = cloud;
       changes.addEverything();
     }
@@ -48,7 +54,9 @@ final class NodeController {
       if (host.alive() && hasTaint(node, UNREACHABLE)) {
         writer.renewLease(name);
       }
-      writer.update(key, stored -> health(stored, host));
+      // A plug-in's file stays on the host when its Pod ends.
+      boolean hasNetwork = Placement.ready(node) || plugins.configure(name, writer);
+      writer.update(key, stored -> health(stored, host, hasNetwork));
       if (host.exists() && hasTaint(node, UNINITIALIZED) && cloud.initialize(name, writer)) {
         writer.update(key, stored -> initialize(stored, host));
       }
@@ -60,7 +68,10 @@ final class NodeController {
         .anyMatch(taint -> taint.path("key").asText().equals(key));
   }
 
-  private void health(ObjectNode node, NodeHost host) {
+  private void health(ObjectNode node, NodeHost host, boolean hasNetwork) {
+    if (Placement.lacksNetwork(node) && (hasNetwork || !host.alive())) {
+      removeTaint(node, NOT_READY);
+    }
     ObjectNode status = Json.child(node, "status");
     if (host.alive()) {
       writer.condition(
@@ -81,7 +92,13 @@ final class NodeController {
           "False",
           "KubeletHasSufficientPID",
           "kubelet has sufficient PID available");
-      writer.condition(status, "Ready", "True", "KubeletReady", "kubelet is posting ready status");
+      if (hasNetwork) {
+        writer.condition(
+            status, "Ready", "True", "KubeletReady", "kubelet is posting ready status");
+      } else {
+        writer.condition(status, "Ready", "False", "KubeletNotReady", NetworkPlugins.MISSING);
+        addTaint(node, NOT_READY, "NoSchedule");
+      }
       removeTaint(node, UNREACHABLE);
       return;
     }

@@ -128,10 +128,20 @@ final class Placement {
                     && condition.path("status").asText().equals("True"));
   }
 
+  static boolean lacksNetwork(JsonNode node) {
+    return Json.stream(node.at("/status/conditions"))
+        .anyMatch(condition -> condition.path("message").asText().equals(NetworkPlugins.MISSING));
+  }
+
+  /** Whether the node's kubelet works. It needs no network plug-in for that. */
+  static boolean answers(JsonNode node) {
+    return ready(node) || lacksNetwork(node);
+  }
+
   /** Whether the scheduler would place the pod there. */
   static boolean schedulable(JsonNode podSpec, JsonNode node) {
     return !node.at("/spec/unschedulable").asBoolean()
-        && ready(node)
+        && answers(node)
         && selects(podSpec, node)
         && tolerates(podSpec, node, false);
   }

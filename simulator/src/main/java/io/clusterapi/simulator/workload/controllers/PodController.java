@@ -63,7 +63,7 @@ final class PodController {
     boolean ended =
         leaving
             && !(processes && node != null)
-            && (node == null || Placement.ready(node))
+            && (node == null || Placement.answers(node))
             && pod.at("/metadata/finalizers").isEmpty();
     if (lost || ended) {
       writer.remove(pod, "", "pods");
@@ -80,14 +80,14 @@ final class PodController {
         ObjectKey.core(
             "pods", pod.at("/metadata/namespace").asText(), pod.at("/metadata/name").asText());
     if (node != null && processes) {
-      if (!Placement.ready(node)) {
+      if (!Placement.answers(node)) {
         writer.update(
             key,
             stored -> writer.condition(Json.child(stored, "status"), "Ready", "False", "", ""));
       }
       return;
     }
-    if (node != null && leaving && Placement.ready(node)) {
+    if (node != null && leaving && Placement.answers(node)) {
       writer.update(key, stored -> PodFactory.terminate(writer, stored));
       return;
     }

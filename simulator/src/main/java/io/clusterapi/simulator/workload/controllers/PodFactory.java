@@ -63,13 +63,14 @@ final class PodFactory {
   /** Sets the status the pod has on its node: running and ready, or as last seen and not ready. */
   static void runOn(Writer writer, ObjectNode pod, JsonNode node) {
     ObjectNode status = Json.child(pod, "status");
-    boolean ready = Placement.ready(node);
+    boolean hostNetwork = pod.at("/spec/hostNetwork").asBoolean();
+    boolean ready = hostNetwork ? Placement.answers(node) : Placement.ready(node);
     if (status.path("phase").asText().equals("Running") && !ready) {
       writer.condition(status, "Ready", "False", "", "");
       return;
     }
     if (!ready) {
-      return; // a pod placed on a node that does not answer stays Pending
+      return; // without its kubelet or its network, a pod stays Pending
     }
     if (!status.has("startTime")) {
       status.put("startTime", writer.now());
@@ -79,7 +80,6 @@ final class PodFactory {
       writer.condition(status, type, "True", "", "");
     }
     String hostIp = internalIp(node);
-    boolean hostNetwork = pod.at("/spec/hostNetwork").asBoolean();
     String podIp = hostNetwork ? hostIp : podIp(pod.at("/metadata/uid").asText());
     status.put("hostIP", hostIp).put("podIP", podIp);
     status.putArray("podIPs").addObject().put("ip", podIp);

@@ -46,7 +46,11 @@ public final class ClusterObjects {
             hostNetwork: true
             tolerations: [{operator: Exists}]
             containers:
-            - {name: aws-node, image: eks/amazon-k8s-cni, env: [{name: WARM_ENI_TARGET, value: "1"}]}
+            - name: aws-node
+              image: eks/amazon-k8s-cni
+              env: [{name: WARM_ENI_TARGET, value: "1"}]
+              volumeMounts: [{name: cni-net-dir, mountPath: /host/etc/cni/net.d}]
+            volumes: [{name: cni-net-dir, hostPath: {path: /etc/cni/net.d}}]
       """;
   // The CoreDNS version kubeadm installs, from the minor version on.
   private static final List<Map.Entry<Integer, String>> COREDNS =

@@ -132,7 +132,7 @@ class ChangedNodesTest {
   }
 
   private static Controllers newControllers(Writer of) {
-    return new Controllers(of, true, "pem", Images.NONE, () -> "", later -> {});
+    return new Controllers(of, true, false, "pem", Images.NONE, () -> "", later -> {});
   }
 
   private void edit(String plural, String name, Consumer<ObjectNode> change) {

@@ -26,7 +26,7 @@ class CloudControllersTest {
   @BeforeEach
   void twoNodesThatWaitForTheirCloud() {
     writer = new Writer(ObjectStore.open(folder.resolve("objects.jsonl")), Clock.systemUTC());
-    controllers = new Controllers(writer, true, "pem", Images.NONE, () -> "", later -> {});
+    controllers = new Controllers(writer, true, false, "pem", Images.NONE, () -> "", later -> {});
     writer.create("", "namespaces", "", named("kube-system"));
     node("control-plane", true);
     node("worker", false);
