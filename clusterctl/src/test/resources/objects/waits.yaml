@@ -119,6 +119,9 @@ Machine/m:
 {cause: NodeNotReady, says: "network plug-in", next: "kubectl describe machine m -n team", objects: {
   Machine/m: {status: {nodeRef: {name: node}, conditions: [{type: BootstrapConfigReady, status: "True"}, {type: InfrastructureReady, status: "True"}, {type: NodeReady, status: "False", reason: NodeNotReady, message: "cni not initialized"}]}}}}
 ---
+{cause: NetworkPluginMissing, says: "No network plug-in runs", next: "kubectl --kubeconfig demo.kubeconfig apply -f network-plugin.yaml", objects: {
+  Machine/m: {status: {nodeRef: {name: node}, conditions: [{type: NodeReady, status: "False", reason: NodeNotReady, message: "* Node.Ready: reason:NetworkPluginNotReady", lastTransitionTime: "2020-01-01T00:00:00Z"}]}}}}
+---
 {cause: BootstrapFailed, says: "kubeadm join", next: "kubectl delete machine m -n team", objects: {
   Machine/m: {status: {conditions: [{type: Ready, status: "False"}]}},
   AWSMachine/m: {status: {conditions: [{type: InstanceReady, status: "False", reason: BootstrapFailed, message: "kubeadm join ended with 1"}]}}}}

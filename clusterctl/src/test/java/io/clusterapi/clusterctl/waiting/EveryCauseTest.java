@@ -46,11 +46,7 @@ class EveryCauseTest extends CommandTest {
   @ParameterizedTest
   @EnumSource(Cause.class)
   void everyCommandTellsTheCauseAndTheNextCommand(Cause cause) throws IOException {
-    JsonNode example =
-        documents.stream()
-            .filter(one -> one.path("cause").asText().equals(cause.name()))
-            .findFirst()
-            .orElseThrow(() -> new AssertionError("waits.yaml needs a case for " + cause));
+    JsonNode example = findCase(cause);
     serve("CredentialRotation");
     serve("RolloutPolicy");
     Map<String, ObjectNode> objects = build(example);
@@ -128,6 +124,42 @@ class EveryCauseTest extends CommandTest {
         .put("severity", severity);
 
     assertThat(findCause(objects)).isEqualTo(cause);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "170, 0, True, True, NodeNotReady",
+    "190, 0, True, True, NetworkPluginMissing",
+    "190, 1, True, True, NodeNotReady",
+    "600, 0, False, True, NetworkPluginMissing",
+    "600, 1, False, True, Unhealthy",
+    "600, 0, True, False, HostStopped"
+  })
+  void aPluginIsMissingOnlyIfItHadTimeAndServesNoNode(
+      int seconds, int readyWorkers, String healthy, String hostRuns, Cause cause) {
+    Map<String, ObjectNode> objects = build(findCase(Cause.NetworkPluginMissing));
+    objects.get("Cluster/demo").withObject("/status/workers").put("readyReplicas", readyWorkers);
+    ObjectNode machine = objects.get("Machine/m");
+    String since = terminal(folder).clock().instant().minusSeconds(seconds).toString();
+    machine.withObject("/status/conditions/0").put("lastTransitionTime", since);
+    machine
+        .withObject("/status/conditions/1")
+        .put("type", "HealthCheckSucceeded")
+        .put("status", healthy);
+    machine
+        .withObject("/status/conditions/2")
+        .put("type", "InfrastructureReady")
+        .put("status", hostRuns)
+        .put("reason", "InstanceStopped");
+
+    assertThat(findCause(objects)).isEqualTo(cause);
+  }
+
+  private static JsonNode findCase(Cause cause) {
+    return documents.stream()
+        .filter(one -> one.path("cause").asText().equals(cause.name()))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError("waits.yaml needs a case for " + cause));
   }
 
   private static List<String> findCasesWithGaps(Cause cause) {

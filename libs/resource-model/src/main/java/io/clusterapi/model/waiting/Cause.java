@@ -42,6 +42,7 @@ public enum Cause {
   HostPending(Time),
   NodePending(Time),
   NodeNotReady(Time),
+  NetworkPluginMissing(Repair),
   BootstrapFailed(Repair),
   HostStopped(Repair),
   HostGone(Repair),

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.conditions.Fault;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -27,10 +28,12 @@ final class MachineWaits {
   private record Entry(ObjectNode machine, Wait answer) {}
 
   private final Facts facts;
+  private final Instant now;
   private List<Entry> entries;
 
-  MachineWaits(Facts facts) {
+  MachineWaits(Facts facts, Instant now) {
     this.facts = facts;
+    this.now = now;
   }
 
   static boolean isControlPlane(JsonNode machine) {
@@ -57,8 +60,10 @@ final class MachineWaits {
   private List<Entry> entries() {
     if (entries == null) {
       entries = new ArrayList<>();
-      for (ObjectNode machine : readUnsettled()) {
-        entries.add(new Entry(machine, judge(machine, entries.size() < MOST_INSPECTED)));
+      List<ObjectNode> unsettled = readUnsettled();
+      NetworkWaits network = new NetworkWaits(facts, unsettled, now);
+      for (ObjectNode machine : unsettled) {
+        entries.add(new Entry(machine, judge(machine, network, entries.size() < MOST_INSPECTED)));
       }
     }
     return entries;
@@ -91,7 +96,7 @@ final class MachineWaits {
     return Reported.of(object, Fault.TYPE).isUnmet();
   }
 
-  private Wait judge(ObjectNode machine, boolean inspect) {
+  private Wait judge(ObjectNode machine, NetworkWaits network, boolean inspect) {
     Optional<ObjectNode> host =
         inspect ? facts.follow(machine.at("/spec/infrastructureRef")) : Optional.empty();
     Optional<Trouble> trouble =
@@ -106,11 +111,16 @@ final class MachineWaits {
     if (Facts.isDeleting(machine)) {
       return Pauses.ofObject(machine).or(() -> failure).orElseGet(() -> leaving(machine));
     }
-    return blockedRepair(machine)
-        .or(() -> failure.filter(wait -> wait.need() == Need.Repair))
+    Optional<Wait> lasting = failure.filter(wait -> wait.need() == Need.Repair);
+    return network
+        .findMissing(machine, WHO)
+        .filter(any -> lasting.isEmpty())
+        .or(() -> blockedRepair(machine))
+        .or(() -> lasting)
         .or(() -> broken(machine))
         .or(() -> failure)
         .or(() -> Pauses.ofObject(machine))
+        .or(() -> network.findStarting(machine, WHO))
         .orElseGet(() -> starting(machine, host));
   }
 

@@ -19,6 +19,9 @@ public final class Phrases {
   /** In ScalingUp and ScalingDown, as upstream has it. */
   static final String BLOCKED = "is blocked because";
 
+  /** In a Machine's NodeReady. Kubelets pass it on from containerd and CRI-O. */
+  static final String NO_NETWORK = "NetworkPluginNotReady";
+
   /** Begins a control plane's CertificatesAvailable while nothing is wrong. */
   public static final String GENERATING = "Generating ";
 

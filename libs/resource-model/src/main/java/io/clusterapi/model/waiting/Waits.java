@@ -36,7 +36,7 @@ public final class Waits {
   private Waits(ObjectNode cluster, WaitSource source, Instant now) {
     this.facts = new Facts(cluster, source);
     this.cluster = cluster;
-    this.machines = new MachineWaits(facts);
+    this.machines = new MachineWaits(facts, now);
     this.groups = new GroupWaits(facts);
     this.orders = new OrderWaits(facts);
     this.rollouts = new RolloutWaits(facts, now);

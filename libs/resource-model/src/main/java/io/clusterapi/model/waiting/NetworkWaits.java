@@ -1,0 +1,83 @@
+package io.clusterapi.model.waiting;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Nodes that wait for a network plug-in. Every new Node does so for a while. */
+final class NetworkWaits {
+  /** A plug-in gets this long to be installed, to pull its images and to start. */
+  private static final Duration START = Duration.ofMinutes(3);
+
+  private final Facts facts;
+  private final boolean worksSomewhere;
+  private final boolean overdue;
+
+  /**
+   * @param unsettled at least all Machines that are not ready
+   */
+  NetworkWaits(Facts facts, List<ObjectNode> unsettled, Instant now) {
+    this.facts = facts;
+    JsonNode status = facts.cluster().path("status");
+    this.worksSomewhere =
+        status.at("/controlPlane/readyReplicas").asInt() > 0
+            || status.at("/workers/readyReplicas").asInt() > 0
+            || unsettled.stream().anyMatch(machine -> Reported.of(machine, "NodeReady").isTrue());
+    this.overdue =
+        unsettled.stream()
+            .flatMap(machine -> findLack(machine).stream())
+            .anyMatch(lack -> beganBefore(lack, now.minus(START)));
+  }
+
+  /** The whole cluster lacks a plug-in, so a new Machine would fare no better. */
+  Optional<Wait> findMissing(ObjectNode machine, String who) {
+    return overdue && !worksSomewhere
+        ? find(
+            machine,
+            Cause.NetworkPluginMissing,
+            "No network plug-in runs in the cluster, so " + who + " cannot become ready")
+        : Optional.empty();
+  }
+
+  Optional<Wait> findStarting(ObjectNode machine, String who) {
+    return find(machine, Cause.NodeNotReady, who + " waits for a network plug-in on its Node");
+  }
+
+  private Optional<Wait> find(ObjectNode machine, Cause cause, String text) {
+    return findLack(machine).map(lack -> advise(Wait.of(cause, text).about(machine).because(lack)));
+  }
+
+  private Wait advise(Wait wait) {
+    String file = Facts.word(Facts.name(facts.cluster()) + ".kubeconfig");
+    String kubectl = "kubectl --kubeconfig " + file;
+    Wait advised =
+        wait.then(
+            "Get the cluster's kubeconfig", facts.clusterctl("get kubeconfig") + " > " + file);
+    if (!worksSomewhere) {
+      advised =
+          advised.then(
+              "If the cluster has no plug-in, apply the manifest of one, such as Calico or Cilium",
+              kubectl + " apply -f network-plugin.yaml");
+    }
+    return advised.then(
+        "If an installed plug-in does not start, look at its Pods",
+        kubectl + " get pods -A -o wide");
+  }
+
+  private static Optional<Reported> findLack(ObjectNode machine) {
+    return Reported.unmet(machine, "NodeReady")
+        .filter(node -> node.message().contains(Phrases.NO_NETWORK));
+  }
+
+  private static boolean beganBefore(Reported condition, Instant time) {
+    try {
+      return Instant.parse(condition.since()).isBefore(time);
+    } catch (DateTimeException unknown) {
+      return false;
+    }
+  }
+}
