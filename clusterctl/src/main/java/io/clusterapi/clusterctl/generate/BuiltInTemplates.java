@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The built-in templates, by provider and flavor. The default flavor has no name. */
@@ -23,7 +24,7 @@ public final class BuiltInTemplates {
    * @throws Failure when there is none, with the existing ones
    */
   public static String read(String infrastructure, String flavor) {
-    String provider = infrastructure.isEmpty() ? "aws" : infrastructure.split(":", 2)[0];
+    String provider = providerOf(infrastructure);
     List<String> flavors =
         ProviderCatalog.named(provider).map(ProviderDescriptor::flavors).orElse(null);
     if (flavors == null) {
@@ -42,17 +43,27 @@ public final class BuiltInTemplates {
               .map(known -> known.isEmpty() ? "Omit --flavor, " : "use --flavor " + known + ", ")
               .collect(Collectors.joining("", "", "or name a template with --from FILE.")));
     }
-    String path =
-        "/templates/"
-            + provider
-            + "/cluster-template"
-            + (flavor.isEmpty() ? "" : "-" + flavor)
-            + ".yaml";
+    String file = "cluster-template" + (flavor.isEmpty() ? "" : "-" + flavor) + ".yaml";
+    return findFile(provider, file)
+        .orElseThrow(
+            () -> new IllegalStateException("the program lacks " + file + " of " + provider));
+  }
+
+  /** The lines that tell what a provider's templates leave to the user. There may be none. */
+  public static List<String> readGaps(String infrastructure) {
+    return findFile(providerOf(infrastructure), "gaps.txt").orElse("").lines().toList();
+  }
+
+  private static String providerOf(String infrastructure) {
+    return infrastructure.isEmpty() ? "aws" : infrastructure.split(":", 2)[0];
+  }
+
+  private static Optional<String> findFile(String provider, String file) {
+    String path = "/templates/" + provider + "/" + file;
     try (InputStream stream = BuiltInTemplates.class.getResourceAsStream(path)) {
-      if (stream == null) {
-        throw new IllegalStateException("the template " + path + " is missing from the program");
-      }
-      return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
+      return stream == null
+          ? Optional.empty()
+          : Optional.of(new String(stream.readAllBytes(), StandardCharsets.UTF_8));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

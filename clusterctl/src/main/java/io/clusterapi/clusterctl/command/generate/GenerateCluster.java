@@ -145,6 +145,10 @@ final class GenerateCluster implements Runnable {
     } else {
       OutputFile.write("--write-to", terminal.workingDirectory(), writeTo, manifest);
     }
+    if (from == null) {
+      // As comments, they do no harm to a script that merges both streams into one manifest.
+      BuiltInTemplates.readGaps(infrastructure).forEach(gap -> terminal.err().println("# " + gap));
+    }
   }
 
   /** Other clusters share a class that exists: this manifest must neither reset nor delete it. */

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterapi.clusterctl.TestObjects;
 import io.clusterapi.clusterctl.command.Clusterctl;
 import io.clusterapi.clusterctl.command.CommandTest;
+import io.clusterapi.clusterctl.generate.BuiltInTemplates;
+import io.clusterapi.clusterctl.template.Template;
+import io.clusterapi.clusterctl.template.Variable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +15,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class GenerateClusterTest extends CommandTest {
   @Test
@@ -29,6 +34,29 @@ class GenerateClusterTest extends CommandTest {
                 "1.35.1"))
         .isZero();
     assertThat(out.toString()).isEqualTo(TestObjects.golden("aws.yaml", out.toString()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"aws", "aws:v2.11.0", "azure", "vsphere", "maas"})
+  void commentsOnStandardErrorTellWhatABuiltInTemplateLacks(String provider) {
+    Template.parse(BuiltInTemplates.read(provider, "")).variables().stream()
+        .filter(Variable::required)
+        .forEach(variable -> environment.put(variable.name(), "1"));
+    environment.put("KUBERNETES_VERSION", "v1.35.1");
+
+    assertThat(run("generate", "cluster", "demo", "-i", provider)).as("%s", err).isZero();
+    assertThat(err.toString()).contains("network plug-in", "LoadBalancer", "StorageClass");
+    assertThat(err.toString().lines()).allMatch(line -> line.startsWith("# "));
+    assertThat(out.toString()).doesNotContain("network plug-in");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--infrastructure=docker", "--from=-", "--list-variables"})
+  void otherOutputsNeedNoSuchComments(String option) {
+    environment.put("KUBERNETES_VERSION", "v1.35.1");
+
+    assertThat(run("generate", "cluster", "demo", option)).as("%s", err).isZero();
+    assertThat(err.toString()).isEmpty();
   }
 
   @Test
