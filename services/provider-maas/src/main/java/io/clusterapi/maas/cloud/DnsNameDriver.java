@@ -240,4 +240,10 @@ final class DnsNameDriver extends DescribedDriver {
         .map(data -> data.substring(MARK.length()))
         .toList();
   }
+
+  /** They follow the hosts that a restore adopts. Wrong addresses still count as a drift. */
+  @Override
+  public Set<String> incidentalAttributes() {
+    return Set.of("addresses");
+  }
 }
