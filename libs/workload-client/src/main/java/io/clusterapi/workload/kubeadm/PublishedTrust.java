@@ -9,10 +9,14 @@ import io.fabric8.kubernetes.api.model.ListOptions;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretList;
+import io.fabric8.kubernetes.api.model.authentication.TokenRequest;
+import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The places where a cluster tells its own Nodes and Pods whom to trust. */
@@ -44,6 +48,52 @@ public final class PublishedTrust {
                   "kubeconfig", (key, text) -> AUTHORITY.matcher(text).replaceAll("$1" + data));
           return maps.resource(info).update();
         });
+  }
+
+  /** The authorities that kube-public/cluster-info names, if it exists. */
+  public Optional<String> readClusterInfo() {
+    ConfigMap info =
+        connection.call(
+            "get ConfigMap kube-public/cluster-info",
+            () ->
+                connection
+                    .client()
+                    .configMaps()
+                    .inNamespace("kube-public")
+                    .withName("cluster-info")
+                    .get());
+    return Optional.ofNullable(info)
+        .map(found -> found.getData().get("kubeconfig"))
+        .map(AUTHORITY::matcher)
+        .filter(Matcher::find)
+        .map(found -> found.group().substring(found.group(1).length()))
+        .map(data -> new String(Base64.getDecoder().decode(data), UTF_8));
+  }
+
+  /** The authorities by which aggregated servers know the API servers. */
+  public Optional<String> readFrontProxyAuthorities() {
+    return new SystemObjects(connection)
+        .findConfigMap("extension-apiserver-authentication")
+        .map(map -> map.getData().get("requestheader-client-ca-file"));
+  }
+
+  /**
+   * A token that only shows the signing key. No server accepts its audience, and none stores it.
+   */
+  public String requestSampleToken() {
+    TokenRequest request =
+        new TokenRequestBuilder().withNewSpec().withAudiences("nobody.invalid").endSpec().build();
+    return connection.call(
+        "request a token of ServiceAccount default/default",
+        () ->
+            connection
+                .client()
+                .serviceAccounts()
+                .inNamespace("default")
+                .withName("default")
+                .tokenRequest(request)
+                .getStatus()
+                .getToken());
   }
 
   /**
