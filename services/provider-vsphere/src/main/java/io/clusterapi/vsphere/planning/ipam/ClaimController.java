@@ -13,6 +13,7 @@ import io.clusterapi.model.ipam.IPAddressSpec;
 import io.clusterapi.model.ipam.IPPoolSpec;
 import io.clusterapi.model.ipam.IPPoolStatus;
 import io.clusterapi.model.ipam.Ip;
+import io.clusterapi.model.ipam.IpRange;
 import io.clusterapi.model.ipam.IpSet;
 import io.clusterapi.model.ipam.NameReference;
 import io.clusterapi.planning.Note;
@@ -23,6 +24,7 @@ import io.fabric8.kubernetes.client.CustomResource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Gives a claim the lowest free address of its pool, as an IPAddress of the claim's name. It
@@ -30,6 +32,14 @@ import java.util.Optional;
  */
 public final class ClaimController implements Controller<IPAddressClaim> {
   static final String FINALIZER = "ipam.cluster.x-k8s.io/ReleaseAddress";
+
+  /**
+   * The addresses that the host of a claim has already, separated by commas. No other claim gets
+   * them.
+   */
+  public static final String IN_USE = "capi.clusterapi.io/addresses-in-use";
+
+  private static final int MOST_IN_USE = 16;
 
   @Override
   public Class<IPAddressClaim> type() {
@@ -110,7 +120,21 @@ public final class ClaimController implements Controller<IPAddressClaim> {
       return;
     }
     IPPoolSpec spec = pool.get().getSpec();
-    Optional<Ip> free = IpSet.of(spec).without(name.used(snapshot)).lowest();
+    IpSet unused = IpSet.of(spec).without(name.used(snapshot));
+    List<Ip> own = inUse(claim).filter(ip -> contains(IpSet.of(spec), ip)).toList();
+    Optional<Ip> free =
+        own.isEmpty()
+            ? unused.without(reserved(name, snapshot)).lowest()
+            : own.stream().filter(ip -> contains(unused, ip)).findFirst();
+    if (free.isEmpty() && !own.isEmpty()) {
+      reportWaiting(
+          claim,
+          "AllocationFailed",
+          "Its host has %s, which another IPAddress holds: wait until that is gone, or replace the Machine"
+              .formatted(own.get(0)),
+          snapshot);
+      return;
+    }
     if (free.isEmpty()) {
       reportWaiting(
           claim,
@@ -123,6 +147,31 @@ public final class ClaimController implements Controller<IPAddressClaim> {
         Note.of(IpamReason.AddressAllocated, "%s gives the address %s", name, free.get());
     plan.effect(new Effect.Create(address(claim, free.get(), spec), because)).because(because);
     reportReady(claim, snapshot);
+  }
+
+  private static List<IpRange> reserved(PoolName pool, ClusterSnapshot snapshot) {
+    return (pool.global()
+            ? snapshot.sharedEverywhere(IPAddressClaim.class)
+            : snapshot.all(IPAddressClaim.class))
+        .stream()
+            .filter(
+                claim ->
+                    !hasAddress(claim)
+                        && PoolName.of(claim.getSpec().poolRef).equals(Optional.of(pool)))
+            .flatMap(ClaimController::inUse)
+            .map(IpRange::of)
+            .toList();
+  }
+
+  private static Stream<Ip> inUse(IPAddressClaim claim) {
+    return Marks.annotation(claim, IN_USE).stream()
+        .flatMap(list -> Stream.of(list.split(",")))
+        .limit(MOST_IN_USE)
+        .flatMap(text -> Ip.parse(text).stream());
+  }
+
+  private static boolean contains(IpSet set, Ip ip) {
+    return !set.without(List.of(IpRange.of(ip))).size().equals(set.size());
   }
 
   private static Optional<String> closure(HasMetadata pool) {
