@@ -62,7 +62,8 @@ class PlaneBackupTest {
       simulator = lost.local().port(Component.SIMULATOR);
       create(0, FIRST_NEW);
       awaitRest();
-      List<String> machines = machines();
+      List<String> backedUp = machines();
+      String replaced = identity(cluster(ROLLED).workerMachines().get(0));
       clusterctl(0, "backup " + file());
       changeTheFleet();
       assertThat(clusterctl(1, "restore " + file())).contains("is not empty: it has Cluster");
@@ -76,6 +77,9 @@ class PlaneBackupTest {
       try (Stack fresh = lost.secondPlane()) {
         plane = fresh;
         checkReport(restoreWithKills());
+        List<String> machines = machines();
+        assertThat(backedUp).filteredOn(one -> !machines.contains(one)).containsExactly(replaced);
+        assertThat(machines).as("with two adopted hosts").hasSize(backedUp.size() + 1);
         // As a GitOps tool would.
         bundle(FIRST_NEW).apply(plane.api(), line -> {});
         restart(Component.CLUSTER);
@@ -130,12 +134,13 @@ class PlaneBackupTest {
     Stream.of(report.split("Held: (" + NAMESPACE + "/)?"))
         .skip(1)
         .forEach(part -> held.put(part.split("\\s")[0], part));
-    assertThat(held).hasSize(6);
+    assertThat(held).hasSize(5).doesNotContainKey(name(ROLLED));
     for (int number = FIRST_NEW; number < CLUSTERS; number++) {
       assertThat(held.get(name(number))).contains("(only in the cloud)", "made: ");
     }
-    assertThat(held.get(name(SCALED))).containsOnlyOnce("made: ").doesNotContain("gone: ");
-    assertThat(held.get(name(ROLLED))).containsOnlyOnce("made: ").containsOnlyOnce("gone: ");
+    assertThat(held.get(name(SCALED)))
+        .containsOnlyOnce("would delete Machine")
+        .doesNotContain("made: ", "gone: ");
     assertThat(held.get(name(DELETED))).contains("gone: ").doesNotContain("made: ");
     assertThat(pauseReason(SCALED)).isEqualTo("HeldAfterRestore");
   }
@@ -151,8 +156,14 @@ class PlaneBackupTest {
   private void release() throws InterruptedException {
     List<JsonNode> before = ledger();
     String release = "restore --release " + NAMESPACE + "/";
-    assertThat(clusterctl(1, release + name(SCALED))).contains("could double or end hosts");
-    clusterctl(0, release + name(SCALED) + " --force");
+    String onlyInTheCloud =
+        clusterctl(3, "restore --status").replaceFirst("(?s).*Held: (\\S+) \\(only in.*", "$1");
+    assertThat(clusterctl(1, "restore --release " + onlyInTheCloud))
+        .contains("could double or end hosts");
+    cluster(SCALED).scaleWorkers(2);
+    clusterctl(0, release + name(SCALED));
+    cluster(SCALED).awaitReady(1, 2);
+    cluster(ROLLED).awaitReady(1, 1);
     cluster(SCALED).await("it planned", () -> pauseReason(SCALED).equals("NotPaused"));
     cluster(DELETED).delete();
     clusterctl(0, release + name(DELETED));
@@ -160,7 +171,7 @@ class PlaneBackupTest {
 
     assertThat(plane.ledger().live(name(DELETED))).isEmpty();
     assertThat(hostActsAfter(before)).isEmpty();
-    assertThat(clusterctl(3, "restore --status").split("Held: ")).hasSize(1 + 4);
+    assertThat(clusterctl(3, "restore --status").split("Held: ")).hasSize(1 + 3);
   }
 
   private void create(int from, int to) throws InterruptedException {

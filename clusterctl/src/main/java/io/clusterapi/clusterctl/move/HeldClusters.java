@@ -7,6 +7,7 @@ import io.clusterapi.model.move.Difference;
 import io.clusterapi.model.move.HeldCluster;
 import io.clusterapi.model.move.Move;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -14,8 +15,11 @@ import java.util.stream.Collectors;
 
 /** Shows and releases the clusters that a restore has left behind the fence. */
 public final class HeldClusters {
-  private static final String KEEP_THE_QUORUM =
-      "If you remove a control-plane host, remove its etcd member first, or etcd may lose its quorum.";
+  /** The reasons of all clusters go to a service in one request. */
+  private static final int MOST_REASONS = 20;
+
+  private static final String ADOPT_LATER =
+      "To adopt a host that has joined its cluster since, run clusterctl restore FILE again.";
 
   private final Plane plane;
   private final Consumer<String> out;
@@ -47,7 +51,7 @@ public final class HeldClusters {
     out.accept(
         "Nobody builds, repairs or deletes a held cluster. Make its objects and the cloud agree,");
     out.accept("then run clusterctl restore --release NAME.");
-    out.accept(KEEP_THE_QUORUM);
+    out.accept(ADOPT_LATER);
     return true;
   }
 
@@ -89,7 +93,7 @@ public final class HeldClusters {
     if (!problems.isEmpty()) {
       throw new Failure(
           "A release could double or end hosts:\n- " + String.join("\n- ", problems),
-          "Nothing was released. Remove the cause, or add --force.\n" + KEEP_THE_QUORUM);
+          "Nothing was released. Remove the cause, or add --force.\n" + ADOPT_LATER);
     }
   }
 
@@ -104,5 +108,17 @@ public final class HeldClusters {
                   "Run that command again.");
             });
     return plane.backups(Owner.CLUSTER).held();
+  }
+
+  static List<String> describe(Set<Difference> differences) {
+    List<String> reasons = new ArrayList<>();
+    differences.stream()
+        .sorted(Comparator.comparing(Difference::type))
+        .limit(MOST_REASONS)
+        .forEach(one -> reasons.add(one.toString()));
+    if (differences.size() > MOST_REASONS) {
+      reasons.add("... and %d more".formatted(differences.size() - MOST_REASONS));
+    }
+    return reasons;
   }
 }

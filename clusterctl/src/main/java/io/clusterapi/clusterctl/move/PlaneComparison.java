@@ -13,12 +13,14 @@ import io.clusterapi.model.move.Difference.Type;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MoveItem;
 import io.clusterapi.model.order.Orders;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -39,16 +41,29 @@ final class PlaneComparison {
   private final Map<ClusterName, Set<Difference>> differences = new TreeMap<>();
   private final Map<Place, Set<ClusterName>> users = new LinkedHashMap<>();
   private final Map<String, Owned> byMark = new HashMap<>();
+  private final Map<ClusterName, Hosts> hosts = new TreeMap<>();
+  private final Map<ClusterName, List<String>> creations = new HashMap<>();
+
+  /** The marks of the hosts that a provider was about to create. It finds them by itself. */
+  private final Set<String> awaited = new HashSet<>();
+
+  private final Set<String> marksInCloud = new HashSet<>();
+
+  /** The hosts of a cluster: those that the plane knows, and those that only a cloud has. */
+  record Hosts(Owner provider, List<ClusterComparison.StoredHost> stored, Set<Marked> younger) {}
 
   private record Place(Owner provider, CloudAccount account) {}
 
   /** The resources of one mark. */
   private record Owned(ClusterName cluster, List<String> ids) {
-    /** A providerID ends with its host's identifier. Azure changes the case of identifiers. */
     boolean has(String id) {
-      String ending = (id.startsWith("/") ? id : "/" + id).toLowerCase(Locale.ROOT);
+      return ids.stream().anyMatch(known -> CloudSearch.names(known, id));
+    }
+
+    /** Whether one of them contains the resource, as a resource group does. */
+    boolean surrounds(String id) {
       return ids.stream()
-          .anyMatch(known -> ("/" + known.toLowerCase(Locale.ROOT)).endsWith(ending));
+          .anyMatch(known -> id.regionMatches(true, 0, known + "/", 0, known.length() + 1));
     }
   }
 
@@ -60,11 +75,42 @@ final class PlaneComparison {
   /** The differences of the wanted clusters, also of those that only a cloud has. */
   static Map<ClusterName, Set<Difference>> run(
       Plane plane, Predicate<ClusterName> wanted, Consumer<String> out) {
+    return of(plane, wanted, out).differences;
+  }
+
+  static PlaneComparison of(Plane plane, Predicate<ClusterName> wanted, Consumer<String> out) {
     PlaneComparison comparison = new PlaneComparison(plane, out);
     comparison.compareStored(wanted);
     comparison.users.forEach(comparison::search);
     comparison.differences.keySet().removeIf(wanted.negate());
-    return comparison.differences;
+    return comparison;
+  }
+
+  /** The differences of a cluster, and the Machines that its planners would add. */
+  Set<Difference> withCreations(ClusterName cluster) {
+    Set<Difference> all = new LinkedHashSet<>(differences.getOrDefault(cluster, Set.of()));
+    creations
+        .getOrDefault(cluster, List.of())
+        .forEach(text -> all.add(new Difference(Type.PENDING, text)));
+    return all;
+  }
+
+  /** Empty unless the cluster is stored, and its cloud has answered every question. */
+  Optional<Hosts> findHosts(ClusterName cluster) {
+    return Optional.ofNullable(hosts.get(cluster))
+        .filter(
+            any -> withCreations(cluster).stream().noneMatch(one -> one.type() == Type.UNCHECKED));
+  }
+
+  /** None if the search shows no host of the cluster at all, since the account may be wrong. */
+  Set<String> findGone(Hosts some) {
+    boolean seen =
+        !some.younger().isEmpty()
+            || some.stored().stream().anyMatch(host -> marksInCloud.contains(host.mark()));
+    return some.stored().stream()
+        .filter(host -> seen && host.made() && !marksInCloud.contains(host.mark()))
+        .map(ClusterComparison.StoredHost::name)
+        .collect(Collectors.toSet());
   }
 
   private void compareStored(Predicate<ClusterName> wanted) {
@@ -143,7 +189,10 @@ final class PlaneComparison {
               owner, "compare " + cluster, service -> service.compare(id, cluster, asksCloud));
       found.differences().forEach(one -> add(cluster, one.type(), one.text()));
       found.known().forEach((mark, ids) -> byMark.put(mark, new Owned(cluster, ids)));
+      found.hosts().stream().filter(host -> !host.made()).forEach(host -> awaited.add(host.mark()));
+      creations.computeIfAbsent(cluster, any -> new ArrayList<>()).addAll(found.creations());
       for (CloudAccount account : found.accounts()) {
+        hosts.putIfAbsent(cluster, new Hosts(owner, found.hosts(), new LinkedHashSet<>()));
         users.computeIfAbsent(new Place(owner, account), any -> new TreeSet<>()).add(cluster);
         observed = true;
       }
@@ -166,17 +215,44 @@ final class PlaneComparison {
       there.forEach(cluster -> add(cluster, Type.UNCHECKED, text));
     }
     for (Marked resource : found.resources()) {
+      marksInCloud.add(resource.mark());
+      findAdopter(resource)
+          .filter(there::contains)
+          .ifPresent(cluster -> hosts.get(cluster).younger().add(resource));
       findAffected(resource)
           .forEach(
               cluster -> add(cluster, Type.MADE, place.provider().id() + " " + resource.title()));
     }
   }
 
+  /**
+   * The only cluster that the marks of an unknown host can mean. A Node does not decide that, since
+   * each tenant can write any Node into its own cluster.
+   */
+  private Optional<ClusterName> findAdopter(Marked resource) {
+    if (resource.host() == null || byMark.containsKey(resource.mark())) {
+      return Optional.empty();
+    }
+    ClusterName named = new ClusterName(resource.host().namespace(), resource.cluster().name());
+    List<ClusterName> meant = clusters.stream().filter(named::covers).toList();
+    if (meant.size() > 1) {
+      meant =
+          byMark.values().stream()
+              .filter(owned -> named.covers(owned.cluster()) && owned.surrounds(resource.id()))
+              .map(Owned::cluster)
+              .distinct()
+              .toList();
+    }
+    return meant.size() == 1 ? Optional.of(meant.get(0)) : Optional.empty();
+  }
+
   /** None if the plane knows the resource. A name without a namespace may mean several clusters. */
   private List<ClusterName> findAffected(Marked resource) {
     Owned owned = byMark.get(resource.mark());
     if (owned != null) {
-      return owned.has(resource.id()) ? List.of() : List.of(owned.cluster());
+      return owned.has(resource.id()) || awaited.contains(resource.mark())
+          ? List.of()
+          : List.of(owned.cluster());
     }
     ClusterName named =
         resource.cluster().name().isEmpty() ? ClusterName.parse(NAMELESS) : resource.cluster();

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.model.Owner;
-import io.clusterapi.model.move.Difference;
 import io.clusterapi.model.move.HeldCluster;
 import io.clusterapi.model.move.Move;
 import java.nio.file.Files;
@@ -13,7 +12,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -24,9 +22,6 @@ import java.util.stream.Stream;
 public final class PlaneRestore {
   private static final String START_EMPTY =
       "Restore onto a plane with an empty database and an empty Kafka.";
-
-  /** The reasons of all clusters go to a service in one request. */
-  private static final int MOST_REASONS = 20;
 
   private final Archive archive;
   private final Archive.OfPlane backup;
@@ -58,8 +53,7 @@ public final class PlaneRestore {
   public void restore(Plane target, Consumer<ObjectNode> declare) {
     Move move = target.find(archive.id()).orElseGet(() -> begin(target, declare));
     if (move.ended() && !move.givesUp()) {
-      out.accept("This backup is restored already. Nothing was changed.");
-      return;
+      out.accept("This backup is restored already.");
     }
     try {
       if (!move.phase().decided()) {
@@ -68,7 +62,10 @@ public final class PlaneRestore {
         move = target.advance(move, Move.Phase.COMMITTED);
       }
       if (!move.givesUp()) {
-        start(target, move);
+        if (!move.ended()) {
+          start(target, move);
+        }
+        new YoungerHosts(target, archive.name(), out).adopt();
         return;
       }
     } catch (Failure failure) {
@@ -142,20 +139,9 @@ public final class PlaneRestore {
     List<HeldCluster> held = new ArrayList<>();
     PlaneComparison.run(target, cluster -> true, out)
         .forEach(
-            (cluster, differences) -> held.add(new HeldCluster(cluster, describe(differences))));
+            (cluster, differences) ->
+                held.add(new HeldCluster(cluster, HeldClusters.describe(differences))));
     target.owners().forEach(owner -> target.backups(owner).keepHeld(move.id(), held));
-  }
-
-  private static List<String> describe(Set<Difference> differences) {
-    List<String> reasons = new ArrayList<>();
-    differences.stream()
-        .sorted(Comparator.comparing(Difference::type))
-        .limit(MOST_REASONS)
-        .forEach(one -> reasons.add(one.toString()));
-    if (differences.size() > MOST_REASONS) {
-      reasons.add("... and %d more".formatted(differences.size() - MOST_REASONS));
-    }
-    return reasons;
   }
 
   private void start(Plane target, Move move) {

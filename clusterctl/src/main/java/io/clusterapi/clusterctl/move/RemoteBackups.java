@@ -11,6 +11,7 @@ import io.clusterapi.model.move.ClusterComparison;
 import io.clusterapi.model.move.ClusterName;
 import io.clusterapi.model.move.DeletedObject;
 import io.clusterapi.model.move.HeldCluster;
+import io.clusterapi.model.move.HostAdoption;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MoveItem;
 import java.util.List;
@@ -85,6 +86,16 @@ record RemoteBackups(RemoteService remote) implements BackupParticipant {
   @Override
   public Optional<CloudSearch> search(String id, CloudAccount account) {
     return first("search", Map.of("id", id, "account", account), CloudSearch[].class);
+  }
+
+  @Override
+  public Optional<HostAdoption> examine(String id, HostAdoption adoption) {
+    return first("examine", Map.of("id", id, "adoption", adoption), HostAdoption[].class);
+  }
+
+  @Override
+  public void adopt(String id, HostAdoption adoption) {
+    take("adopt", Map.of("id", id, "adoption", adoption));
   }
 
   @Override

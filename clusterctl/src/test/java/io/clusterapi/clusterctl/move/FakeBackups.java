@@ -9,6 +9,7 @@ import io.clusterapi.model.move.ClusterComparison;
 import io.clusterapi.model.move.ClusterName;
 import io.clusterapi.model.move.DeletedObject;
 import io.clusterapi.model.move.HeldCluster;
+import io.clusterapi.model.move.HostAdoption;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MoveItem;
 import java.util.ArrayList;
@@ -19,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** The backup steps of a {@link FakePlane}'s service. */
 final class FakeBackups implements BackupParticipant {
@@ -26,6 +29,8 @@ final class FakeBackups implements BackupParticipant {
   final List<DeletedObject> deleted = new ArrayList<>();
   final Set<DeletedObject> collected = new HashSet<>();
   CloudSearch cloud = new CloudSearch(List.of(), "");
+  UnaryOperator<HostAdoption> examination = adoption -> adoption.refuseAll("no Node");
+  Consumer<HostAdoption> onAdoption = adoption -> {};
   boolean hasRecords;
   boolean momentOpen;
 
@@ -110,6 +115,17 @@ final class FakeBackups implements BackupParticipant {
   @Override
   public Optional<CloudSearch> search(String id, CloudAccount account) {
     return Optional.of(cloud);
+  }
+
+  @Override
+  public Optional<HostAdoption> examine(String id, HostAdoption adoption) {
+    return Optional.of(examination.apply(adoption));
+  }
+
+  @Override
+  public void adopt(String id, HostAdoption adoption) {
+    beforeChange.run();
+    onAdoption.accept(adoption);
   }
 
   @Override

@@ -12,6 +12,7 @@ import io.clusterapi.model.move.ClusterComparison;
 import io.clusterapi.model.move.ClusterName;
 import io.clusterapi.model.move.DeletedObject;
 import io.clusterapi.model.move.Difference;
+import io.clusterapi.model.move.YoungerHost;
 import io.clusterapi.model.order.Orders;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -20,8 +21,10 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -120,6 +123,50 @@ class PlaneRestoreTest {
   }
 
   @Test
+  void afterAKillAtAnyStepOfAnAdoptionNoServiceActsOnHalfOfItAndTheNextRunEnds() {
+    for (int step = 0; ; step++) {
+      emptyTarget();
+      cloudHas(younger("team", "i-2"));
+      restore();
+      assertThat(held().report()).as("held without proof").isTrue();
+      Set<String> stored = adoptAll();
+      changesLeft = step;
+      try {
+        restore();
+        assertThat(step).isGreaterThan(15);
+        return;
+      } catch (Killed expected) {
+        assertThat(target.services.values())
+            .allMatch(service -> stored.size() == 3 || !service.backups().held().isEmpty());
+        if (!stored.isEmpty()) {
+          assertThatThrownBy(() -> held().release(List.of(WEB), true))
+              .hasMessageContaining("has not ended");
+        }
+      }
+      restore();
+      assertThat(stored).hasSize(3);
+      assertThat(target.standsStill()).isFalse();
+      assertThat(target.services.values()).allMatch(service -> service.backups().held().isEmpty());
+    }
+  }
+
+  @Test
+  void aHostGoesOnlyToTheOneClusterThatItsMarksCanMeanWhateverTheNodesSay() {
+    cloudHas(younger("third", "i-2"), younger("*", "/both/vm"), younger("*", "/theirs/vm"));
+    restore();
+    target.put("Cluster", "other/web/web", "{}").put("AWSMachine", "other/web/web-0", "{}");
+    providerKnows("team/web", "mark", "/both");
+    providerKnows("other/web", "their mark", "/both", "/theirs");
+
+    PlaneComparison comparison = PlaneComparison.of(target.plane(), any -> true, printed::add);
+
+    assertThat(comparison.findHosts(WEB).orElseThrow().younger()).isEmpty();
+    assertThat(comparison.findHosts(ClusterName.parse("other/web")).orElseThrow().younger())
+        .extracting(Marked::id)
+        .containsExactly("/theirs/vm");
+  }
+
+  @Test
   void newHostsHoldTheirClusterAndNewClustersTheirName() {
     cloudHas(
         host("web", "other", "i-2"),
@@ -138,7 +185,7 @@ class PlaneRestoreTest {
             "Held: team/web",
             "  made: aws i-2",
             "  made: aws i-11")
-        .anyMatch(line -> line.contains("remove its etcd member first"));
+        .anyMatch(line -> line.contains("run clusterctl restore FILE again"));
   }
 
   @Test
@@ -279,7 +326,9 @@ class PlaneRestoreTest {
             new ClusterComparison(
                 List.of(differences),
                 List.of(new CloudAccount("eu", "default")),
-                Map.of("mark", List.of("aws:///zone/i-1"))));
+                Map.of("mark", List.of("aws:///zone/i-1")),
+                List.of(),
+                List.of()));
   }
 
   private void cloudHas(Marked... hosts) {
@@ -287,6 +336,42 @@ class PlaneRestoreTest {
   }
 
   private static Marked host(String cluster, String mark, String id) {
-    return new Marked(ClusterName.parse(cluster), mark, id, id);
+    return new Marked(ClusterName.parse(cluster), mark, id, id, null);
+  }
+
+  private static Marked younger(String namespace, String id) {
+    return new Marked(
+        ClusterName.parse("web"), id, id, id, new CloudSearch.Host(namespace, "web-1", id, ""));
+  }
+
+  private void providerKnows(String cluster, String mark, String... ids) {
+    provider()
+        .comparisons
+        .put(
+            cluster,
+            new ClusterComparison(
+                List.of(),
+                List.of(new CloudAccount("eu", "default")),
+                Map.of(mark, List.of(ids)),
+                List.of(),
+                List.of()));
+  }
+
+  /** Lets each service accept host i-2. Returns those that have stored it. */
+  private Set<String> adoptAll() {
+    Set<String> stored = new HashSet<>();
+    YoungerHost.Node node = new YoungerHost.Node("node", "i-2", "v1.35.3", false, true, "");
+    target.services.forEach(
+        (owner, service) -> {
+          service.backups().examination = adoption -> adoption.examine(host -> host.with(node));
+          service.backups().onAdoption =
+              adoption -> {
+                stored.add(owner.id());
+                if (owner.equals(AWS)) {
+                  providerKnows("team/web", "i-2", "i-2");
+                }
+              };
+        });
+    return stored;
   }
 }

@@ -163,7 +163,7 @@ class ProceduresTest {
           Page.read("backup.md").steps("Restore the plane").stream()
               .map(step -> step.endingWith(3))
               .toList());
-      assertThat(reader.follow("backup.md", "Held clusters")).contains("gone: ");
+      assertThat(reader.follow("backup.md", "Held clusters")).contains("would create");
 
       TestCluster restored = new TestCluster(fresh, NAMESPACE, "demo");
       restored.scaleWorkers(0);

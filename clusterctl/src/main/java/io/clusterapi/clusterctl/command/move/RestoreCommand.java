@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     description = {
       "Restores a backup onto an empty management plane.",
-      "The old plane must be stopped for good. Clusters that differ from the clouds stay held, and the exit code is then 3. If it is interrupted, run it again. For a cluster's etcd, see clusterctl snapshot."
+      "The old plane must be stopped for good. It adopts hosts that are younger than the backup. Clusters that still differ from the clouds stay held, and the exit code is then 3. If it is interrupted, run it again. For a cluster's etcd, see clusterctl snapshot."
     })
 public final class RestoreCommand implements Callable<Integer> {
   private final Terminal terminal;

@@ -6,8 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.loop.persistence.MoveReason;
 import io.clusterapi.loop.persistence.ResourceChange;
 import io.clusterapi.loop.persistence.StoredResource;
+import io.clusterapi.loop.persistence.SystemMetadata;
 import io.clusterapi.loop.persistence.Transition;
 import io.clusterapi.loop.plan.ClusterKey;
+import io.clusterapi.loop.plan.HostAdopter;
 import io.clusterapi.loop.plan.OperationIntent;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
@@ -22,11 +24,13 @@ import io.clusterapi.schemas.EventCodec;
 import io.clusterapi.schemas.RecordKey;
 import io.clusterapi.schemas.Topic;
 import io.clusterapi.schemas.Topics;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.apache.avro.specific.SpecificRecord;
 
 /** The transitions that store and remove what moves. Pure. */
@@ -118,6 +122,54 @@ final class MoveTransitions {
       }
     }
     return transition;
+  }
+
+  /**
+   * @param stored finds the stored object of the same kind and name
+   */
+  static Transition adopting(
+      List<HostAdopter.Write> writes,
+      Function<HasMetadata, Optional<StoredResource>> stored,
+      Instant now) {
+    Transition transition = empty();
+    writes.forEach(
+        write ->
+            transition
+                .resources()
+                .add(adopting(write, stored.apply(write.object()).orElse(null), now)));
+    return transition;
+  }
+
+  private static Transition.ResourceWrite adopting(
+      HostAdopter.Write write, StoredResource before, Instant now) {
+    String uid = write.object().getMetadata().getUid();
+    if (before != null && !before.uid().equals(uid)) {
+      throw new MoveRefused(
+          "an adopted host needs the name of %s: run clusterctl move --abort, and delete that object"
+              .formatted(MoveEntry.key(before.kind().kind(), before.namespace(), before.name())));
+    }
+    ObjectNode tree = Mapper.toTree(write.object());
+    ObjectNode next =
+        before == null
+            ? SystemMetadata.born(tree, uid, now)
+            : SystemMetadata.successor(before.object(), tree);
+    if (write.deletes()) {
+      next = SystemMetadata.dying(next, now);
+    }
+    ResourceChange.Type change =
+        SystemMetadata.isDeparting(next)
+            ? ResourceChange.Type.DELETED
+            : ResourceChange.Type.MODIFIED;
+    return new Transition.ResourceWrite(
+        before == null ? ResourceChange.Type.ADDED : change,
+        Kinds.of(write.object().getClass()),
+        uid,
+        next,
+        before,
+        write.memory() == null ? null : Mapper.valueToTree(write.memory()),
+        List.of(
+            new Note(
+                MoveReason.HostsAdopted, "the cluster's hosts have changed since the backup")));
   }
 
   static Transition remembering(List<Transition.MemoryWrite> memories) {

@@ -8,8 +8,10 @@ import io.clusterapi.loop.messaging.Backlog;
 import io.clusterapi.loop.persistence.Commits;
 import io.clusterapi.loop.persistence.Inventory;
 import io.clusterapi.loop.persistence.ResourceStore;
+import io.clusterapi.loop.persistence.StoredResource;
 import io.clusterapi.loop.persistence.move.MoveRows;
 import io.clusterapi.loop.plan.ClusterKey;
+import io.clusterapi.loop.plan.HostAdopter;
 import io.clusterapi.loop.runtime.Standstill;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.core.Cluster;
@@ -20,9 +22,11 @@ import io.clusterapi.model.move.ClusterComparison;
 import io.clusterapi.model.move.ClusterName;
 import io.clusterapi.model.move.DeletedObject;
 import io.clusterapi.model.move.HeldCluster;
+import io.clusterapi.model.move.HostAdoption;
 import io.clusterapi.model.move.Move;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MoveItem;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import io.vertx.pgclient.PgException;
@@ -48,6 +52,8 @@ class ServiceBackups implements BackupParticipant {
   private final Surveys surveys;
   private final Clock clock;
   private final SlowAnswers<ClusterComparison> comparisons =
+      new SlowAnswers<>(Infrastructure.getDefaultWorkerPool(), WAIT);
+  private final SlowAnswers<HostAdoption> examinations =
       new SlowAnswers<>(Infrastructure.getDefaultWorkerPool(), WAIT);
   private final SlowAnswers<CloudSearch> searches =
       new SlowAnswers<>(Infrastructure.getDefaultWorkerPool(), WAIT);
@@ -157,6 +163,32 @@ class ServiceBackups implements BackupParticipant {
     Surveyor surveyor =
         surveys.surveyor().orElseThrow(() -> new MoveRefused("this service has no cloud"));
     return searches.ask(List.of(id, account), () -> surveyor.search(account));
+  }
+
+  @Override
+  public Optional<HostAdoption> examine(String id, HostAdoption adoption) {
+    return examinations.ask(id, () -> surveys.examine(adoption));
+  }
+
+  @Override
+  public synchronized void adopt(String id, HostAdoption adoption) {
+    Move move = restore(id);
+    if (move.phase().decided() || !move.clusters().contains(adoption.cluster().toString())) {
+      throw new MoveRefused(
+          "%s does not stand still for %s".formatted(adoption.cluster(), move.title()));
+    }
+    List<HostAdopter.Write> writes = surveys.plan(adoption);
+    if (!writes.isEmpty()) {
+      get(commits.commit(MoveTransitions.adopting(writes, this::findNamesake, clock.instant())));
+    }
+  }
+
+  private Optional<StoredResource> findNamesake(HasMetadata object) {
+    return get(
+        store.find(
+            Kinds.of(object.getClass()),
+            object.getMetadata().getNamespace(),
+            object.getMetadata().getName()));
   }
 
   @Override

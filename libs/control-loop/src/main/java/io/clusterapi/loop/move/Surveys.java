@@ -4,14 +4,17 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.loop.persistence.Transition;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.loop.plan.HostAdopter;
 import io.clusterapi.loop.plan.MachineForecast;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.loop.runtime.snapshot.StoredSnapshots;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.move.ClusterComparison;
+import io.clusterapi.model.move.ClusterName;
 import io.clusterapi.model.move.Difference;
 import io.clusterapi.model.move.Finding;
+import io.clusterapi.model.move.HostAdoption;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MoveItem;
 import io.clusterapi.planning.MachineChange;
@@ -34,14 +37,20 @@ class Surveys {
   private final ServiceDefinition definition;
   private final StoredSnapshots snapshots;
   private final List<Surveyor> surveyors;
+  private final List<HostAdopter> adopters;
 
   /** The findings, and the memories to store. */
   record Result(List<Finding> findings, List<Transition.MemoryWrite> memories) {}
 
-  Surveys(ServiceDefinition definition, StoredSnapshots snapshots, @All List<Surveyor> surveyors) {
+  Surveys(
+      ServiceDefinition definition,
+      StoredSnapshots snapshots,
+      @All List<Surveyor> surveyors,
+      @All List<HostAdopter> adopters) {
     this.definition = definition;
     this.snapshots = snapshots;
     this.surveyors = surveyors;
+    this.adopters = adopters;
   }
 
   Result survey(List<MoveItem> items) {
@@ -67,18 +76,43 @@ class Surveys {
     ClusterComparison cloud =
         surveyor().map(one -> one.compare(snapshot, asksCloud)).orElse(ClusterComparison.NOTHING);
     List<Difference> differences = new ArrayList<>(cloud.differences());
+    List<String> creations = new ArrayList<>();
     for (MachineForecast<?> forecast : definition.forecasts()) {
       for (HasMetadata object : snapshot.all(forecast.type())) {
-        run(forecast, object, snapshot).stream()
-            .filter(change -> change.action() != MachineChange.Action.Create)
-            .map(
-                change ->
-                    String.join(
-                        " ", object.getKind(), object.getMetadata().getName(), describe(change)))
-            .forEach(text -> differences.add(new Difference(Difference.Type.PENDING, text)));
+        for (MachineChange change : run(forecast, object, snapshot)) {
+          String text =
+              String.join(" ", object.getKind(), object.getMetadata().getName(), describe(change));
+          if (change.action() == MachineChange.Action.Create) {
+            creations.add(text);
+          } else {
+            differences.add(new Difference(Difference.Type.PENDING, text));
+          }
+        }
       }
     }
-    return new ClusterComparison(differences, cloud.accounts(), cloud.known());
+    return new ClusterComparison(
+        differences, cloud.accounts(), cloud.known(), cloud.hosts(), creations);
+  }
+
+  HostAdoption examine(HostAdoption adoption) {
+    return adopter().examine(adoption, read(adoption.cluster()));
+  }
+
+  List<HostAdopter.Write> plan(HostAdoption adoption) {
+    return adopter().plan(adoption, read(adoption.cluster()));
+  }
+
+  private HostAdopter adopter() {
+    return adopters.stream()
+        .findFirst()
+        .orElseThrow(() -> new MoveRefused("this service adopts no hosts"));
+  }
+
+  private ClusterSnapshot read(ClusterName cluster) {
+    return snapshots
+        .read(new ClusterKey(cluster.namespace(), cluster.name()))
+        .await()
+        .atMost(DATABASE);
   }
 
   private void survey(MoveItem item, ClusterSnapshot snapshot, Result result) {

@@ -8,5 +8,6 @@ import io.clusterapi.planning.Reason;
 public enum MoveReason implements Reason {
   MovedIn,
   MovedAway,
-  HeldAfterRestore
+  HeldAfterRestore,
+  HostsAdopted
 }

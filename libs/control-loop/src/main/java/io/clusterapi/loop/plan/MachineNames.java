@@ -3,6 +3,7 @@ package io.clusterapi.loop.plan;
 import io.clusterapi.model.NameTemplate;
 import io.clusterapi.planning.ChildNames;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
 
@@ -37,5 +38,10 @@ public final class MachineNames {
     String suffix = ChildNames.suffix(shared ? 10 : 5, uid, ordinal);
     String name = parsed.render(Map.of(CLUSTER, cluster, variable, ownerName, RANDOM, suffix));
     return name.length() <= ChildNames.MAX_LENGTH ? name : ChildNames.child(name, uid, ordinal);
+  }
+
+  /** The next ordinal of an owner from a backup. No lost plane has counted that far. */
+  public static long ordinalAfterRestore(long stored, Instant now) {
+    return Math.max(stored, now.toEpochMilli());
   }
 }

@@ -3,6 +3,7 @@ package io.clusterapi.provider.driver;
 import io.clusterapi.loop.move.Surveyor.Survey;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.plan.ClusterKey;
+import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.DesiredParts;
 import io.clusterapi.provider.part.PartOutcome;
 import io.clusterapi.provider.part.PartOwner;
@@ -103,7 +104,7 @@ public final class PartSurvey {
   private void lookUp(PartSpec spec) {
     asked.add(spec.key());
     PartDriver driver = drivers.get(spec.kind());
-    PartTry attempt = attempt(spec);
+    PartTry attempt = attempt(spec, upstreamObject.owner(), upstreamObject.account(), parts);
     Optional<PartOutcome> found =
         spec.adopted()
             ? Inheritance.await(driver.find(attempt))
@@ -148,20 +149,21 @@ public final class PartSurvey {
     parts.put(spec.key(), PartState.inherited(spec, found, inputs, now));
   }
 
-  private PartTry attempt(PartSpec spec) {
+  static PartTry attempt(
+      PartSpec spec, PartOwner owner, Account account, Map<String, PartState> parts) {
     Map<String, PartRequest.Input> inputs = new HashMap<>();
     inputKeys(spec)
+        .filter(parts::containsKey)
         .forEach(
             key ->
                 inputs.put(
                     key, new PartRequest.Input(parts.get(key).id(), parts.get(key).attributes())));
-    PartOwner owner = upstreamObject.owner();
     return new PartTry(
         new ClusterKey(owner.namespace(), owner.cluster()),
         new PartRequest(
             PartRequest.Verb.ENSURE,
             owner,
-            upstreamObject.account(),
+            account,
             spec.key(),
             spec.kind(),
             null,

@@ -81,7 +81,7 @@ public final class InfraContract {
   }
 
   /** Empty until it is known. */
-  static String providerId(HasMetadata machine) {
+  public static String providerId(HasMetadata machine) {
     return text(at(machine, "spec", "providerID"));
   }
 

@@ -139,6 +139,12 @@ public abstract class InfraMachineController<
     return true;
   }
 
+  /** The claims for what an adopted host uses already. The object has its status. */
+  protected List<? extends HasMetadata> claimUsed(
+      M object, HostContext<C> context, ClusterSnapshot snapshot) {
+    return List.of();
+  }
+
   /** Releases the claimed objects once the parts are gone. Returns whether it is done. */
   protected boolean release(M object, ClusterSnapshot snapshot, ResourcePlan.Builder<M> plan) {
     return true;

@@ -65,7 +65,7 @@ public final class ProvisionMachineHandler<M extends HasMetadata, T extends HasM
     if (command.getTemplate() == null) {
       return List.of();
     }
-    return create(command, snapshot, because);
+    return List.of(new Effect.Create(create(command, snapshot), because));
   }
 
   private List<Effect> update(M existing, ProvisionMachine command, Note because) {
@@ -84,7 +84,7 @@ public final class ProvisionMachineHandler<M extends HasMetadata, T extends HasM
     return List.of(new Effect.Update(next, because));
   }
 
-  private List<Effect> create(ProvisionMachine command, ClusterSnapshot snapshot, Note because) {
+  M create(ProvisionMachine command, ClusterSnapshot snapshot) {
     M machine = cloning.empty();
     Map<String, String> annotations = new HashMap<>(command.getAnnotations());
     annotations.put(Marks.CLONED_FROM_NAME, command.getTemplate().getName());
@@ -103,7 +103,7 @@ public final class ProvisionMachineHandler<M extends HasMetadata, T extends HasM
     snapshot
         .sharedNamed(cloning.templateType(), command.getTemplate().getName())
         .ifPresent(template -> cloning.cloneInto(machine, template));
-    return List.of(new Effect.Create(machine, because));
+    return machine;
   }
 
   private static void mark(HasMetadata machine, ProvisionMachine command) {

@@ -248,7 +248,9 @@ public final class PartGraph {
   }
 
   private void update(PartSpec spec, PartState part) {
-    if (spec.adopted() || !dependenciesReady(spec)) {
+    if (spec.adopted()
+        || part.attributes().containsKey(PartState.AS_FOUND)
+        || !dependenciesReady(spec)) {
       return;
     }
     PartReason why = drifted.contains(spec.key()) ? PartReason.PartDrifted : PartReason.PartChanged;
@@ -264,7 +266,7 @@ public final class PartGraph {
   }
 
   private boolean differs(PartSpec spec, PartState part) {
-    if (spec.adopted()) {
+    if (spec.adopted() || part.attributes().containsKey(PartState.AS_FOUND)) {
       return false;
     }
     if (!part.parameters().equals(spec.parameters())

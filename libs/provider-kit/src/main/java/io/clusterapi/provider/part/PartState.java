@@ -63,6 +63,9 @@ public record PartState(
   /** Attribute of a predecessor's part until an operation on it has succeeded. */
   private static final String UNCONFIRMED = "unconfirmed";
 
+  /** Attribute of a part whose true parameters are lost. No operation changes it before its end. */
+  public static final String AS_FOUND = "asFound";
+
   public PartState {
     attributes = attributes == null ? Map.of() : new TreeMap<>(attributes);
     inputs = inputs == null ? Map.of() : new TreeMap<>(inputs);
@@ -86,8 +89,14 @@ public record PartState(
         .state();
   }
 
+  /** An inherited part that has its mark already. It stays as found, or is applied once more. */
+  public PartState marked(boolean asFound) {
+    String next = asFound ? AS_FOUND : UNCONFIRMED;
+    return edit().without(UNCLAIMED).attributes(Map.of(next, "true")).state();
+  }
+
   /** Whether the resource still lacks its owner's mark. */
-  boolean unclaimed() {
+  public boolean unclaimed() {
     return attributes.containsKey(UNCLAIMED);
   }
 

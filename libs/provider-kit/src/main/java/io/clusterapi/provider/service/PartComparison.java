@@ -16,6 +16,7 @@ import io.clusterapi.provider.driver.Inheritance;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.lifecycle.ClusterMemberController;
 import io.clusterapi.provider.lifecycle.InfraClusterController;
+import io.clusterapi.provider.lifecycle.InfraContract;
 import io.clusterapi.provider.lifecycle.InfraMachineController;
 import io.clusterapi.provider.lifecycle.InfraPoolController;
 import io.clusterapi.provider.lifecycle.Marks;
@@ -47,6 +48,7 @@ final class PartComparison {
   private final Map<String, String> ownerNames = new HashMap<>();
   private final Map<String, List<String>> known = new HashMap<>();
   private final List<Difference> differences = new ArrayList<>();
+  private final List<ClusterComparison.StoredHost> hosts = new ArrayList<>();
 
   PartComparison(List<Controller<?>> controllers, ClusterSnapshot snapshot) {
     controllers.stream()
@@ -66,7 +68,15 @@ final class PartComparison {
       String name = object.getKind() + " " + object.getMetadata().getName();
       Parts parts = snapshot.memory(object, Parts.class).orElse(Parts.NONE);
       ownerNames.put(object.getMetadata().getUid(), name);
-      known.put(parts.asMarked(object).getMetadata().getUid(), identifiers(object, parts));
+      String mark = parts.asMarked(object).getMetadata().getUid();
+      known.put(mark, identifiers(object, parts));
+      // No search finds an unclaimed host.
+      if (controller instanceof InfraMachineController
+          && parts.parts().values().stream().noneMatch(PartState::unclaimed)) {
+        hosts.add(
+            new ClusterComparison.StoredHost(
+                object.getMetadata().getName(), mark, !InfraContract.providerId(object).isEmpty()));
+      }
       if (Marks.paused(object, snapshot.view(ClusterDesired.class))) {
         differences.add(new Difference(Type.UNCHECKED, name + " is paused"));
       }
@@ -103,7 +113,9 @@ final class PartComparison {
         accounts.stream()
             .map(account -> new CloudAccount(account.scope(), account.identity()))
             .toList(),
-        known);
+        known,
+        hosts,
+        List.of());
   }
 
   private void observe(PartDriver driver, Account account) {
@@ -148,7 +160,7 @@ final class PartComparison {
 
   private static Optional<String> findChange(
       PartWatchRequest part, Sighting seen, Set<String> incidental) {
-    if (seen.drifted()) {
+    if (seen.drifted() && !part.attributes().containsKey(PartState.AS_FOUND)) {
       return Optional.of("is not as declared");
     }
     if (part.phase() != PartPhase.PENDING

@@ -5,6 +5,7 @@ import io.clusterapi.loop.credential.CredentialChanges;
 import io.clusterapi.loop.credential.Logins;
 import io.clusterapi.loop.leadership.Ownership;
 import io.clusterapi.loop.move.Surveyor;
+import io.clusterapi.loop.plan.HostAdopter;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.loop.runtime.FailedCalls;
 import io.clusterapi.loop.runtime.Observations;
@@ -62,6 +63,12 @@ public class ProviderBeans {
   @Singleton
   Surveyor surveyor(ServiceDefinition service, PartDrivers drivers) {
     return new ProviderSurveyor(service, drivers);
+  }
+
+  @Produces
+  @Singleton
+  HostAdopter hostAdopter(ServiceDefinition service, PartDrivers drivers) {
+    return new ProviderAdopter(service, drivers.all());
   }
 
   @Produces

@@ -50,6 +50,16 @@ public interface BackupParticipant {
   /** Lists the marked resources of an account. Empty while that goes on. */
   Optional<CloudSearch> search(String id, CloudAccount account);
 
+  /**
+   * Adds this service's findings, and changes nothing. Empty while that goes on.
+   *
+   * @param id new for each examination
+   */
+  Optional<HostAdoption> examine(String id, HostAdoption adoption);
+
+  /** Stores this service's part of an examined adoption, during this undecided move. */
+  void adopt(String id, HostAdoption adoption);
+
   /** Sets the clusters that stay behind the fence when this undecided move ends. */
   void keepHeld(String id, List<HeldCluster> clusters);
 

@@ -8,9 +8,28 @@ import java.util.Map;
  *
  * @param accounts those in which it observes the cluster
  * @param known the identifiers of the cluster's resources, by their mark
+ * @param hosts its infrastructure machines
+ * @param creations the Machines that its planners would add, for people
  */
 public record ClusterComparison(
-    List<Difference> differences, List<CloudAccount> accounts, Map<String, List<String>> known) {
+    List<Difference> differences,
+    List<CloudAccount> accounts,
+    Map<String, List<String>> known,
+    List<StoredHost> hosts,
+    List<String> creations) {
   public static final ClusterComparison NOTHING =
-      new ClusterComparison(List.of(), List.of(), Map.of());
+      new ClusterComparison(List.of(), List.of(), Map.of(), List.of(), List.of());
+
+  /** The services of release 0.5 send neither list. */
+  public ClusterComparison {
+    hosts = hosts == null ? List.of() : hosts;
+    creations = creations == null ? List.of() : creations;
+  }
+
+  /**
+   * An infrastructure machine.
+   *
+   * @param made false while its provider has yet to create or find the host
+   */
+  public record StoredHost(String name, String mark, boolean made) {}
 }

@@ -25,6 +25,9 @@ public record Move(
   /** The peer of a move that restores a whole management plane. */
   public static final String BACKUP = "backup";
 
+  /** The peer of a move that only stops the services while held clusters adopt hosts. */
+  public static final String ADOPTION = "adoption";
+
   public Move {
     clusters = clusters == null ? List.of() : List.copyOf(clusters);
   }
@@ -81,6 +84,10 @@ public record Move(
   }
 
   public boolean restores() {
-    return peer.equals(BACKUP);
+    return peer.equals(BACKUP) || adopts();
+  }
+
+  public boolean adopts() {
+    return peer.equals(ADOPTION);
   }
 }

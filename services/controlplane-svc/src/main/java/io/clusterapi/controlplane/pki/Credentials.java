@@ -62,7 +62,7 @@ public record Credentials(String certificate, String key) {
         : new Credentials(signer() + String.join("", others), key);
   }
 
-  private Stream<String> blocks() {
+  Stream<String> blocks() {
     return Stream.concat(
         Stream.of(signer()),
         Stream.of(certificate.split(BEGIN, -1)).skip(2).map(rest -> BEGIN + rest.strip() + "\n"));

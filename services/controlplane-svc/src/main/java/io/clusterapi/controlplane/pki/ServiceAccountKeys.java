@@ -38,6 +38,11 @@ public final class ServiceAccountKeys {
     }
   }
 
+  /** Whether a token has the signature of any trusted key. */
+  public static boolean trusts(Credentials credentials, String token) {
+    return credentials.blocks().anyMatch(key -> signed(new Credentials(key, ""), token));
+  }
+
   private static String algorithm(PublicKey key) {
     return key instanceof ECPublicKey ec
         ? "SHA%dwithECDSAinP1363Format".formatted(ec.getParams().getOrder().bitLength())

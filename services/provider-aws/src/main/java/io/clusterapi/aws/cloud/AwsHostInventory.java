@@ -4,6 +4,7 @@ import static io.clusterapi.provider.driver.Inheritance.await;
 
 import io.clusterapi.aws.cloud.client.AwsCalls;
 import io.clusterapi.aws.planning.AwsTags;
+import io.clusterapi.model.move.CloudSearch;
 import io.clusterapi.model.move.CloudSearch.Marked;
 import io.clusterapi.model.move.ClusterName;
 import io.clusterapi.provider.driver.HostInventory;
@@ -61,10 +62,12 @@ public final class AwsHostInventory implements HostInventory {
             .map(key -> key.substring(prefix.length()))
             .findFirst()
             .orElse("");
+    String[] machine = tags.getOrDefault("MachineName", "").split("/", 2);
     return new Marked(
         new ClusterName(ClusterName.ANY, cluster),
         tags.get(AwsTags.OWNER_UID),
         id,
-        "%s %s (%s)".formatted(type, id, tags.getOrDefault("Name", "no name")));
+        "%s %s (%s)".formatted(type, id, tags.getOrDefault("Name", "no name")),
+        machine.length == 2 ? new CloudSearch.Host(machine[0], machine[1], id, "") : null);
   }
 }

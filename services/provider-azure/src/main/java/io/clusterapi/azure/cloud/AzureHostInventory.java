@@ -5,6 +5,7 @@ import static io.clusterapi.provider.driver.Inheritance.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.azure.planning.ArmType;
 import io.clusterapi.azure.planning.AzureTags;
+import io.clusterapi.model.move.CloudSearch;
 import io.clusterapi.model.move.CloudSearch.Marked;
 import io.clusterapi.model.move.ClusterName;
 import io.clusterapi.provider.driver.HostInventory;
@@ -43,6 +44,9 @@ public final class AzureHostInventory implements HostInventory {
         new ClusterName(ClusterName.ANY, AzureTags.clusterOf(found)),
         found.path("tags").path(AzureTags.OWNER_UID).asText(),
         id,
-        id);
+        id,
+        id.matches("(?i).*/virtualMachines/[^/]+")
+            ? new CloudSearch.Host(ClusterName.ANY, found.path("name").asText(), id, "")
+            : null);
   }
 }

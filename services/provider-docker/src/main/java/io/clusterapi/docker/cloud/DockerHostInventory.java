@@ -4,6 +4,7 @@ import static io.clusterapi.provider.driver.Inheritance.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.docker.engine.Engine;
+import io.clusterapi.model.move.CloudSearch;
 import io.clusterapi.model.move.CloudSearch.Marked;
 import io.clusterapi.model.move.ClusterName;
 import io.clusterapi.provider.driver.HostInventory;
@@ -31,11 +32,14 @@ public final class DockerHostInventory implements HostInventory {
   }
 
   private static Marked describe(JsonNode container) {
+    String name = container.at("/Names/0").asText().replaceFirst("^/", "");
+    String machine = Labels.read(container, Labels.OWNER_NAME);
     return new Marked(
         new ClusterName(
             Labels.read(container, Labels.NAMESPACE), Labels.read(container, Labels.CLUSTER)),
         Labels.read(container, Labels.OWNER),
         container.path("Id").asText(),
-        "container " + container.at("/Names/0").asText().replaceFirst("^/", ""));
+        "container " + name,
+        new CloudSearch.Host(Labels.read(container, Labels.NAMESPACE), machine, name, machine));
   }
 }

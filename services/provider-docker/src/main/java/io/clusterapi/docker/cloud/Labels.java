@@ -11,6 +11,8 @@ final class Labels {
   /** The UID of the DevCluster, DevMachine or DevMachinePool that owns a resource. */
   static final String OWNER = "io.clusterapi.owner-uid";
 
+  static final String OWNER_NAME = "io.clusterapi.owner";
+
   /** The address of a container. Engines show it only while the container runs. */
   static final String ADDRESS = "io.clusterapi.address";
 
@@ -28,7 +30,7 @@ final class Labels {
     labels.put(OWNER, attempt.owner().mark());
     labels.put(NAMESPACE, attempt.owner().namespace());
     labels.put(CLUSTER, attempt.owner().cluster());
-    labels.put("io.clusterapi.owner", attempt.owner().name());
+    labels.put(OWNER_NAME, attempt.owner().name());
     if (!instance(attempt).isEmpty()) {
       labels.put(INSTANCE, instance(attempt));
     }

@@ -170,7 +170,8 @@ final class MachineContainerDriver extends ContainerDriver {
   protected Sighting judge(String id, JsonNode container) {
     String state = container.path("State").asText();
     if (!STOPPED.contains(state)) {
-      return Sighting.of(id, Presence.READY, Map.of());
+      return Sighting.of(
+          id, Presence.READY, Map.of(PartKinds.ADDRESS, Labels.read(container, Labels.ADDRESS)));
     }
     return Sighting.broken(
         id,

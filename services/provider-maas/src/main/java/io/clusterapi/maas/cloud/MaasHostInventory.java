@@ -3,6 +3,7 @@ package io.clusterapi.maas.cloud;
 import static io.clusterapi.provider.driver.Inheritance.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.model.move.CloudSearch;
 import io.clusterapi.model.move.CloudSearch.Marked;
 import io.clusterapi.model.move.ClusterName;
 import io.clusterapi.provider.driver.HostInventory;
@@ -38,10 +39,15 @@ public final class MaasHostInventory implements HostInventory {
   private static Marked describe(HostView host) {
     String machine = host.json().at("/owner_data/capi-machine").asText();
     String cluster = host.json().at("/owner_data/capi-cluster").asText();
+    ClusterName named = ClusterName.parse(machine);
     return new Marked(
-        new ClusterName(ClusterName.parse(machine).namespace(), cluster),
+        new ClusterName(named.namespace(), cluster),
         host.owner(),
         host.id(),
-        "machine %s (%s)".formatted(host.id(), machine));
+        "machine %s (%s)".formatted(host.id(), machine),
+        machine.isEmpty()
+            ? null
+            : new CloudSearch.Host(
+                named.namespace(), named.name(), host.id(), host.json().path("hostname").asText()));
   }
 }

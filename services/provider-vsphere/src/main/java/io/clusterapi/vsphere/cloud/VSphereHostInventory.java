@@ -2,6 +2,7 @@ package io.clusterapi.vsphere.cloud;
 
 import static io.clusterapi.provider.driver.Inheritance.await;
 
+import io.clusterapi.model.move.CloudSearch;
 import io.clusterapi.model.move.CloudSearch.Marked;
 import io.clusterapi.model.move.ClusterName;
 import io.clusterapi.provider.driver.HostInventory;
@@ -20,8 +21,9 @@ import java.util.List;
 /** Lists the virtual machines of all datacenters whose advanced options name an owner. */
 public final class VSphereHostInventory implements HostInventory {
   private static final String TEMPLATE = "config.template";
+  private static final String BIOS_UUID = "config.uuid";
   private static final List<String> PATHS =
-      List.of(Properties.NAME, TEMPLATE, "config.instanceUuid", "config.extraConfig");
+      List.of(Properties.NAME, TEMPLATE, BIOS_UUID, "config.instanceUuid", "config.extraConfig");
 
   /** The options include the bootstrap data, so an answer is large. */
   private static final int AT_ONCE = 50;
@@ -60,11 +62,16 @@ public final class VSphereHostInventory implements HostInventory {
 
   private static Marked describe(Properties properties) {
     VirtualMachine machine = new VirtualMachine(properties);
+    ClusterName owner = ClusterName.parse(machine.option(MachineParts.OWNER));
     return new Marked(
         ClusterName.parse(machine.option(MachineParts.CLUSTER)),
         machine.option(MachineParts.OWNER_UID),
         machine.instanceUuid(),
         "virtual machine %s (%s)"
-            .formatted(machine.object().id(), properties.text(Properties.NAME)));
+            .formatted(machine.object().id(), properties.text(Properties.NAME)),
+        owner.name().isEmpty()
+            ? null
+            : new CloudSearch.Host(
+                owner.namespace(), owner.name(), properties.text(BIOS_UUID), ""));
   }
 }

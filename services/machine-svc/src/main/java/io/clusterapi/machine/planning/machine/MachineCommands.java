@@ -36,6 +36,11 @@ public final class MachineCommands {
     return List.of(new Create(), new Delete(), new Annotate());
   }
 
+  /** The Machine that a control plane asks for. */
+  public static Machine machine(CreateMachine command) {
+    return Create.machine(command);
+  }
+
   /** Makes a Machine for a control plane. */
   static final class Create implements CommandHandler<CreateMachine> {
     @Override

@@ -64,7 +64,7 @@ public record MachineMemory(
     }
   }
 
-  static final MachineMemory NOTHING =
+  public static final MachineMemory NOTHING =
       new MachineMemory(
           false, false, false, false, 0, 0, false, 0, false, 0, null, null, null, null, 0, null);
 
