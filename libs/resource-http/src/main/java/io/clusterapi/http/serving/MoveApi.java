@@ -11,6 +11,7 @@ import io.clusterapi.model.move.CloudAccount;
 import io.clusterapi.model.move.ClusterName;
 import io.clusterapi.model.move.DeletedObject;
 import io.clusterapi.model.move.HeldCluster;
+import io.clusterapi.model.move.HostAdoption;
 import io.clusterapi.model.move.Move;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MoveItem;
@@ -86,7 +87,8 @@ public final class MoveApi {
       ClusterName cluster,
       boolean asksCloud,
       CloudAccount account,
-      List<HeldCluster> held) {}
+      List<HeldCluster> held,
+      HostAdoption adoption) {}
 
   private Object take(String step, Arguments given) {
     return switch (step) {
@@ -133,6 +135,9 @@ public final class MoveApi {
       case "ownaccounts" -> backups.ownAccounts();
       case "search" ->
           backups.search(id.get(), required(given.account(), "account")).stream().toList();
+      case "examine" ->
+          backups.examine(id.get(), required(given.adoption(), "adoption")).stream().toList();
+      case "adopt" -> done(() -> backups.adopt(id.get(), required(given.adoption(), "adoption")));
       case "keepheld" -> done(() -> backups.keepHeld(id.get(), required(given.held(), "held")));
       case "held" -> backups.held();
       case "resume" -> done(() -> backups.resume(required(given.cluster(), "cluster")));
