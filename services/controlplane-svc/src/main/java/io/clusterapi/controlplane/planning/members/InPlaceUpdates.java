@@ -21,6 +21,7 @@ import io.clusterapi.loop.plan.Operation;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.bootstrap.KubeadmConfig;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
+import io.clusterapi.model.move.YoungerHost;
 import io.clusterapi.planning.Note;
 import java.util.List;
 import java.util.Optional;
@@ -102,6 +103,7 @@ public final class InPlaceUpdates {
     return !scope.declared().test(machine)
         && InPlaceUpdater.exists(scope.snapshot())
         && machine.config().isPresent()
+        && !machine.hasAnnotation(YoungerHost.ADOPTED)
         && !scope.declared().needsNewHost(machine)
         && !machine.hasAnnotation(Labels.DELETE_MACHINE)
         && !machine.hasAnnotation(Labels.REMEDIATE_MACHINE);

@@ -30,6 +30,7 @@ import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachineSet;
 import io.clusterapi.model.core.MachineSpec;
+import io.clusterapi.model.move.YoungerHost;
 import io.clusterapi.model.runtime.InPlaceMarks;
 import io.clusterapi.planning.Note;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -182,7 +183,10 @@ public final class InPlaceRollout {
 
   private boolean isCovered(MachineSet set, MachineSet current) {
     Machines running = machinesOf(set).staying().where(MachineTraits::hasNode);
-    if (running.isEmpty()) {
+    // Nobody knows the specs from which an adopted host would be updated.
+    if (running.isEmpty()
+        || running.list().stream()
+            .anyMatch(one -> Objects.annotations(one).containsKey(YoungerHost.ADOPTED))) {
       return false;
     }
     Operation question =

@@ -20,6 +20,7 @@ import io.clusterapi.model.core.ContractVersionedObjectReference;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineSpec;
 import io.clusterapi.model.core.MachineStatus;
+import io.clusterapi.model.move.YoungerHost;
 import io.clusterapi.model.operations.EtcdRestore;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
@@ -52,6 +53,9 @@ public final class MachineDeletion {
    */
   private static final Duration MIN_NODE_DELETION_TIME = Duration.ofSeconds(30);
 
+  /** How long the deletion of an adopted Machine waits for the first state of its Node. */
+  private static final Duration ADOPTED_NODE_WAIT = Duration.ofMinutes(2);
+
   private MachineDeletion() {}
 
   static void plan(MachineScope scope) {
@@ -71,6 +75,11 @@ public final class MachineDeletion {
       return;
     }
     rememberNode(scope);
+    if (awaitsAdoptedNode(scope)) {
+      setDeleting(
+          scope, MachineReason.Deleting, "Waiting for the first state of the adopted host's Node");
+      return;
+    }
     boolean needsNodeCleanup = needsNodeCleanup(scope);
     if (needsNodeCleanup && Objects.hasAnnotationPrefix(machine, Labels.PRE_DRAIN_HOOK)) {
       if (status.deletion.waitForPreDrainHookStartTime == null) {
@@ -147,6 +156,25 @@ public final class MachineDeletion {
           .node()
           .ifPresent(node -> scope.remember(memory.withNode(NodeIdentity.of(node))));
     }
+  }
+
+  /**
+   * A released cluster may delete a surplus before its Nodes are read, which would skip the drain.
+   */
+  private static boolean awaitsAdoptedNode(MachineScope scope) {
+    Machine machine = scope.object();
+    if (!Objects.annotations(machine).containsKey(YoungerHost.ADOPTED)
+        || machine.getStatus().nodeInfo != null
+        || !othersStay(scope)) {
+      return false;
+    }
+    Instant deadline =
+        Instant.parse(machine.getMetadata().getDeletionTimestamp()).plus(ADOPTED_NODE_WAIT);
+    if (scope.now().isBefore(deadline)) {
+      scope.wakeAt(deadline);
+      return true;
+    }
+    return false;
   }
 
   /** Whether the Node exists and the rest of its cluster stays. */
