@@ -18,6 +18,7 @@ import io.clusterapi.planning.Note;
 import io.clusterapi.provider.lifecycle.Marks;
 import io.clusterapi.provider.part.Parts;
 import io.clusterapi.vsphere.planning.PoolAddresses;
+import io.clusterapi.vsphere.planning.ipam.ClaimController;
 import io.clusterapi.vsphere.planning.ipam.IpamReason;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.time.Duration;
@@ -89,15 +90,33 @@ final class AddressClaims {
               "VSphereMachine %s needs an address",
               machine.getMetadata().getName());
       missing.forEach(one -> plan.effect(new Effect.Create(newClaim(one), because)));
-      List<String> names = wanted.stream().map(Wanted::name).toList();
-      Reporter.annotate(
-          machine, MADE, snapshot.now().toEpochMilli() + " " + String.join(" ", names));
+      noteMade(wanted);
     }
     return wanted.stream()
         .filter(one -> address(one).isEmpty())
         .findFirst()
         .map(one -> one.field() + ": " + obstacle(one))
         .or(() -> addresses(placed).conflict(placed));
+  }
+
+  /** The claims of an adopted host, which ask for the addresses that it has. */
+  List<IPAddressClaim> claimUsed(VSphereMachineSpec placed) {
+    List<Wanted> wanted = wanted(placed);
+    if (!wanted.isEmpty()) {
+      noteMade(wanted);
+    }
+    String used =
+        String.join(
+            ",", Mapper.toTree(machine).at("/status/addresses").findValuesAsText("address"));
+    List<IPAddressClaim> claims =
+        wanted.stream().filter(one -> find(one.name()).isEmpty()).map(this::newClaim).toList();
+    claims.forEach(claim -> Marks.annotate(claim, ClaimController.IN_USE, used));
+    return claims;
+  }
+
+  private void noteMade(List<Wanted> wanted) {
+    List<String> names = wanted.stream().map(Wanted::name).toList();
+    Reporter.annotate(machine, MADE, snapshot.now().toEpochMilli() + " " + String.join(" ", names));
   }
 
   /** The addresses that the claims have got. */

@@ -167,6 +167,13 @@ public final class VSphereMachineController
   }
 
   @Override
+  protected List<IPAddressClaim> claimUsed(
+      VSphereMachine object, HostContext<VSphereCluster> context, ClusterSnapshot snapshot) {
+    return new AddressClaims(object, snapshot)
+        .claimUsed(new MachineParts(object, context, Parts.NONE).placed());
+  }
+
+  @Override
   protected boolean release(
       VSphereMachine object, ClusterSnapshot snapshot, ResourcePlan.Builder<VSphereMachine> plan) {
     return new AddressClaims(object, snapshot).release(plan);
