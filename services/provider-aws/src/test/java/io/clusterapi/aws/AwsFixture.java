@@ -3,6 +3,7 @@ package io.clusterapi.aws;
 import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
 
 import io.clusterapi.aws.cloud.AwsDrivers;
+import io.clusterapi.aws.cloud.AwsHostInventory;
 import io.clusterapi.aws.cloud.AwsInheritance;
 import io.clusterapi.aws.cloud.client.AwsCalls;
 import io.clusterapi.aws.cloud.client.AwsClients;
@@ -25,6 +26,7 @@ import io.clusterapi.provider.contract.PoolFixture;
 import io.clusterapi.provider.contract.PretendCredentials;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.contract.Surroundings;
+import io.clusterapi.provider.driver.HostInventory;
 import io.clusterapi.provider.driver.Inheritance;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.limit.SteadyClock;
@@ -86,6 +88,10 @@ class AwsFixture implements PoolFixture {
   /** The address of all AWS services. */
   URI address(Simulator simulator) {
     return simulator.uri();
+  }
+
+  HostInventory inventory(Surroundings around) {
+    return new AwsHostInventory(new AwsCalls(clients(around.simulator()), around.limiter()));
   }
 
   @Override

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.azure.cloud.ArmCalls;
 import io.clusterapi.azure.cloud.AzureCalls;
 import io.clusterapi.azure.cloud.AzureDrivers;
+import io.clusterapi.azure.cloud.AzureHostInventory;
 import io.clusterapi.azure.cloud.AzureHttp;
 import io.clusterapi.azure.cloud.AzureInheritance;
 import io.clusterapi.azure.cloud.AzureSettings;
@@ -28,6 +29,7 @@ import io.clusterapi.provider.contract.LoginFixture;
 import io.clusterapi.provider.contract.PoolFixture;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.contract.Surroundings;
+import io.clusterapi.provider.driver.HostInventory;
 import io.clusterapi.provider.driver.Inheritance;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.limit.SteadyClock;
@@ -139,6 +141,10 @@ class AzureFixture implements PoolFixture {
     secrets = new SecretsInMemory();
     return AzureDrivers.all(
         calls, around.bootstrapData(), credentials(), secrets, SteadyClock.with(around.clock()));
+  }
+
+  HostInventory inventory() {
+    return new AzureHostInventory(calls);
   }
 
   @Override

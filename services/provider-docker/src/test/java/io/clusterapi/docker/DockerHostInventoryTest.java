@@ -4,14 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.docker.cloud.DockerHostInventory;
 import io.clusterapi.docker.engine.Engine;
-import io.clusterapi.provider.contract.OnSimulator;
+import io.clusterapi.provider.contract.InventoryContract;
 import io.clusterapi.provider.contract.ProviderRun;
+import io.clusterapi.provider.contract.Surroundings;
+import io.clusterapi.provider.driver.HostInventory;
 import io.clusterapi.provider.part.PartState;
 import org.junit.jupiter.api.Test;
 
-class DockerHostInventoryTest extends OnSimulator<DockerFixture> {
+class DockerHostInventoryTest extends InventoryContract<DockerFixture> {
   DockerHostInventoryTest() {
     super(new DockerFixture());
+  }
+
+  @Override
+  protected HostInventory inventory(Surroundings around) {
+    return new DockerHostInventory(fixture.engine(around));
   }
 
   @Test

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.maas.cloud.MaasClient;
 import io.clusterapi.maas.cloud.MaasDrivers;
+import io.clusterapi.maas.cloud.MaasHostInventory;
 import io.clusterapi.maas.cloud.MaasInheritance;
 import io.clusterapi.maas.cloud.MaasSettings;
+import io.clusterapi.maas.lifecycle.MaasClusterController;
 import io.clusterapi.maas.planning.PartKinds;
 import io.clusterapi.model.infrastructure.maas.MaasCluster;
 import io.clusterapi.model.infrastructure.maas.MaasClusterSpec;
@@ -18,6 +20,7 @@ import io.clusterapi.provider.contract.LoginFixture;
 import io.clusterapi.provider.contract.ProviderFixture;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.contract.Surroundings;
+import io.clusterapi.provider.driver.HostInventory;
 import io.clusterapi.provider.driver.Inheritance;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.limit.SteadyClock;
@@ -79,6 +82,10 @@ final class MaasFixture implements ProviderFixture {
         },
         true,
         SteadyClock.with(around.clock()));
+  }
+
+  HostInventory inventory() {
+    return new MaasHostInventory(client, MaasClusterController.ACCOUNT);
   }
 
   @Override

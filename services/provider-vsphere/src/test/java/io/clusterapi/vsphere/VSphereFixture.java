@@ -19,6 +19,7 @@ import io.clusterapi.provider.contract.Surroundings;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure;
 import io.clusterapi.provider.driver.CloudFailure.Category;
+import io.clusterapi.provider.driver.HostInventory;
 import io.clusterapi.provider.driver.Inheritance;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.limit.SteadyClock;
@@ -30,6 +31,7 @@ import io.clusterapi.simulator.SimulatorSettings;
 import io.clusterapi.simulator.cloud.LedgerEntry;
 import io.clusterapi.simulator.vsphere.VSphereSettings;
 import io.clusterapi.vsphere.cloud.VSphereDrivers;
+import io.clusterapi.vsphere.cloud.VSphereHostInventory;
 import io.clusterapi.vsphere.cloud.VSphereInheritance;
 import io.clusterapi.vsphere.cloud.client.Credentials;
 import io.clusterapi.vsphere.cloud.client.VSphereCalls;
@@ -157,6 +159,10 @@ class VSphereFixture implements ProviderFixture {
         .stream()
         .map(replacement)
         .toList();
+  }
+
+  HostInventory inventory(Surroundings around) {
+    return new VSphereHostInventory(calls, around.clock());
   }
 
   @Override
