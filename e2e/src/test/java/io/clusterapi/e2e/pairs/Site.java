@@ -70,8 +70,8 @@ final class Site implements AutoCloseable {
   int upgrades;
   boolean deleted;
 
-  /** Whether etcd's last member was on a removed host. */
-  boolean lostEtcd;
+  /** The younger hosts that the restored plane adopted. A rollout may replace them again. */
+  int adoptedHosts;
 
   /** The version that the user declares on the way to the wanted one; else null. */
   String stopover;

@@ -70,11 +70,7 @@ final class Story {
       }
     }
     finish();
-    List<Action> done = new ArrayList<>(actions);
-    if (site.lostEtcd) {
-      done.add(Action.RESTORE);
-    }
-    judge(done);
+    judge(actions);
   }
 
   /** Short head starts are the likelier, since most steps of an action come early. */
@@ -236,7 +232,8 @@ final class Story {
             actions.stream()
                     .mapToInt(action -> action == Action.REMEDIATE ? 1 : action.rounds * machines)
                     .sum()
-                + (site.habits.contains(Habit.BREAKS_THE_BOOT) ? 1 : 0));
+                + (site.habits.contains(Habit.BREAKS_THE_BOOT) ? 1 : 0)
+                + site.adoptedHosts);
     if (!actions.contains(Action.RESTORE) && random.nextInt(4) == 0) {
       // A cluster with a readable snapshot can be brought back.
       errands.add(Action.RESTORE.begin(site, "last"));
