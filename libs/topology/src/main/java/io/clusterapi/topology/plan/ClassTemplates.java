@@ -78,8 +78,8 @@ final class ClassTemplates {
     ObjectNode template = templates.get(TemplateKey.of(reference));
     if (template == null) {
       throw new TopologyFailure(
-          "the ClusterClass refers to %s %s, which does not exist"
-              .formatted(reference.kind, reference.name));
+          TopologyFailure.MISSING_TEMPLATE
+              + " %s %s, which does not exist".formatted(reference.kind, reference.name));
     }
     String source = "ClusterClass " + cluster.getSpec().topology.classRef.name + ", ";
     try {

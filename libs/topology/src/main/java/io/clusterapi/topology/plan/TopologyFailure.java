@@ -4,6 +4,9 @@ package io.clusterapi.topology.plan;
 public final class TopologyFailure extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
+  /** The message for a missing template begins so. */
+  public static final String MISSING_TEMPLATE = "the ClusterClass refers to";
+
   public TopologyFailure(String message) {
     super(message);
   }

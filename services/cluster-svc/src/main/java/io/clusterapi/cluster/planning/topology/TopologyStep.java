@@ -26,9 +26,12 @@ import io.clusterapi.topology.extension.ClassVariables;
 import io.clusterapi.topology.extension.Hook;
 import io.clusterapi.topology.extension.HookCall;
 import io.clusterapi.topology.plan.ClassInUse;
+import io.clusterapi.topology.plan.TopologyFailure;
 import io.clusterapi.topology.plan.TopologyLabels;
 import io.clusterapi.topology.plan.TopologyNames;
 import io.clusterapi.topology.variable.Variables;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +49,8 @@ public final class TopologyStep {
 
   /** The same for a class with external patches. Its type also names their extensions. */
   public static final String EXTENDED_OPERATION = "apply-extended-topology";
+
+  private static final Duration ONE_APPLY = Duration.ofSeconds(5);
 
   private final Cluster cluster;
   private final ClusterSnapshot snapshot;
@@ -301,7 +306,10 @@ public final class TopologyStep {
     if (problem.isPresent()) {
       setCondition(
           false,
-          ClusterReason.ReconcileFailed.name(),
+          (awaitsTemplate(current.get())
+                  ? ClusterReason.ClusterClassNotReconciled
+                  : ClusterReason.ReconcileFailed)
+              .name(),
           problem.get(),
           cluster.getMetadata().getGeneration());
     } else if (lastOutcome != null) {
@@ -313,6 +321,22 @@ public final class TopologyStep {
           describeOutcome(),
           isCurrent ? cluster.getMetadata().getGeneration() : lastOutcome.generation());
     }
+  }
+
+  /** A template may come later in the file that has created the Cluster. That is no failure yet. */
+  private boolean awaitsTemplate(OperationState failed) {
+    Instant end = Instant.parse(cluster.getMetadata().getCreationTimestamp()).plus(ONE_APPLY);
+    boolean awaits =
+        snapshot.now().isBefore(end)
+            && failed
+                .problem()
+                .orElseThrow()
+                .message()
+                .startsWith(TopologyFailure.MISSING_TEMPLATE);
+    if (awaits) {
+      plan.wakeAt(end);
+    }
+    return awaits;
   }
 
   private String describeOutcome() {
