@@ -127,7 +127,9 @@ final class PlaneComparison {
           add(
               cluster,
               Type.REQUESTED,
-              entry.key() + " has not ended; delete it unless you still want it");
+              entry.key()
+                  + " has not ended; %s it unless you still want it"
+                      .formatted(entry.kind().equals("CredentialRotation") ? "undo" : "delete"));
         }
       }
     }
