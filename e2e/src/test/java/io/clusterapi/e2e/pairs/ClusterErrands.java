@@ -21,6 +21,10 @@ final class ClusterErrands {
     // A control plane refuses to skip a version, so the user declares one after the other.
     int[] wanted = {-1};
     return () -> {
+      // A move may have left nothing here to show whether the earlier version is stored.
+      if (wanted[0] < 0 && site.upgrades > 0 && site.changingHands) {
+        return false;
+      }
       if (wanted[0] < 0 && (site.deleted || declare(site))) {
         wanted[0] = ++site.upgrades;
       }
