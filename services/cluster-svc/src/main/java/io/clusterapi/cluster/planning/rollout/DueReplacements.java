@@ -194,7 +194,7 @@ final class DueReplacements {
 
   /**
    * The tokens to publish. A permit of the topology also admits what the topology has applied under
-   * it.
+   * it. A newer permit does not admit the spec that it is about to correct.
    *
    * @param before the tokens that are published
    */
@@ -207,7 +207,8 @@ final class DueReplacements {
       if (admitted.byTopology()
           && part != null
           && report != null
-          && (before.contains(report.target()) || (!part.kept() && follows(report, part)))) {
+          && (before.containsAll(List.of(admitted.token(), report.target()))
+              || (!part.kept() && follows(report, part)))) {
         tokens.add(report.target());
       }
     }

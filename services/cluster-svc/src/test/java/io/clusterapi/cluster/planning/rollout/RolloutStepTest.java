@@ -138,6 +138,10 @@ class RolloutStepTest {
         .containsExactly("topology-2");
     report("a", State.Held, "a2", false);
     assertThat(due("2", false, "a2", admitted).tokens(admitted, List.of())).contains("a2");
+    DueReplacements mend = due("3", true, "a2", admitted);
+    List<String> published = List.of("topology-2", "a2");
+    assertThat(mend.tokens(admitted, published)).contains("a2");
+    assertThat(mend.tokens(mend.admit(), published)).containsExactly("topology-3");
     assertThat(due("1", true, "a2", admitted).change().orElseThrow().returning()).isTrue();
     assertThat(due("3", true, "a2", admitted).change().orElseThrow().returning()).isFalse();
 
