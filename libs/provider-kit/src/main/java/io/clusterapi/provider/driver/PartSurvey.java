@@ -71,7 +71,9 @@ public final class PartSurvey {
       return Survey.refusal(
           "cannot be looked up: the cloud does not answer.\nRun the command again.");
     }
-    return problems.isEmpty() ? describe(new Parts(parts)) : new Survey(List.of(), problems, null);
+    return problems.isEmpty()
+        ? describe(new Parts(parts).plannedWith(upstreamObject.account()))
+        : new Survey(List.of(), problems, null);
   }
 
   /** The survey of parts that are known. */

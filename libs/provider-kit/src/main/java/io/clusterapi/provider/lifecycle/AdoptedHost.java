@@ -72,7 +72,8 @@ public final class AdoptedHost<M extends HasMetadata, C extends HasMetadata> {
             snapshot.memory(cluster, Parts.class).orElse(Parts.NONE),
             request,
             snapshot.cluster());
-    this.noParts = new Parts(Map.of(), new PreviousOwner(host.marked().mark(), host.name()), null);
+    this.noParts =
+        new Parts(Map.of(), new PreviousOwner(host.marked().mark(), host.name()), null, null);
   }
 
   /**
@@ -126,7 +127,7 @@ public final class AdoptedHost<M extends HasMetadata, C extends HasMetadata> {
 
   /** Compares the whole providerID with the Node's. */
   public YoungerHost.Found describe(Map<String, PartState> found) {
-    Parts parts = noParts.with(found);
+    Parts parts = noParts.with(found).plannedWith(account());
     report(parts);
     String own = InfraContract.providerId(object);
     String ofNode = host.node().providerId();

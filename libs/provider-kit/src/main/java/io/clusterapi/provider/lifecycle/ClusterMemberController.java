@@ -38,6 +38,11 @@ public abstract class ClusterMemberController<O extends HasMetadata, C> implemen
 
   protected abstract Account account(C cluster);
 
+  /** Why the cluster's account may not delete these parts. */
+  protected Optional<String> denial(C cluster, Parts parts, ClusterSnapshot snapshot) {
+    return Optional.empty();
+  }
+
   /** Why the provider makes no call for this object yet; empty if it may. */
   protected abstract Optional<Obstacle> obstacle(O object, C cluster, ClusterSnapshot snapshot);
 
@@ -142,6 +147,14 @@ public abstract class ClusterMemberController<O extends HasMetadata, C> implemen
     }
     Optional<C> cluster = infrastructure(scope.snapshot());
     if (cluster.isPresent() && scope.memory().removable()) {
+      Optional<String> denial = denial(cluster.get(), scope.memory(), scope.snapshot());
+      if (denial.isPresent()) {
+        report(
+            object,
+            denial.map(why -> new Obstacle(InfraMachineController.NOT_PERMITTED, why, true)),
+            scope.now());
+        return;
+      }
       PartPlan plan = graph(scope, cluster.get()).remove();
       carryOut(plan, scope);
       if (!plan.parts().empty()) {

@@ -36,8 +36,8 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
 
   protected abstract String finalizer();
 
-  /** Why the cluster's account may make no call at all, not even to delete; empty if it may. */
-  protected Optional<String> denial(C cluster, ClusterSnapshot snapshot) {
+  /** Why the cluster's account may make no call for these parts, not even a deletion. */
+  protected Optional<String> denial(C cluster, Parts parts, ClusterSnapshot snapshot) {
     return Optional.empty();
   }
 
@@ -236,12 +236,14 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
           Note.of(LifecycleReason.FinalizerRemoved, "Another program manages its cloud resources"));
       return plan.build();
     }
-    Optional<String> denial = denial(object, snapshot);
+    Optional<Parts> remembered = snapshot.memory(object, Parts.class);
+    Optional<String> denial =
+        remembered.filter(Parts::removable).flatMap(known -> denial(object, known, snapshot));
     if (denial.isPresent()) {
       reportRemoval(object, denial.get(), snapshot);
       return plan.build();
     }
-    Optional<Parts> remembered = snapshot.memory(object, Parts.class);
+
     PartGraph graph = graph(object, remembered.orElse(Parts.NONE), snapshot);
     PartPlan parts =
         whole(object, remembered.orElse(Parts.NONE))

@@ -70,8 +70,8 @@ public abstract class InfraMachineController<
 
   protected abstract String finalizer();
 
-  /** Why the cluster's account may make no call at all, not even to delete; empty if it may. */
-  protected Optional<String> denial(C cluster, ClusterSnapshot snapshot) {
+  /** Why the cluster's account may make no call for these parts, not even a deletion. */
+  protected Optional<String> denial(C cluster, Parts parts, ClusterSnapshot snapshot) {
     return Optional.empty();
   }
 
@@ -281,7 +281,7 @@ public abstract class InfraMachineController<
       Parts remembered,
       ClusterSnapshot snapshot,
       ResourcePlan.Builder<M> plan) {
-    Optional<String> denial = denial(cluster, snapshot);
+    Optional<String> denial = denial(cluster, remembered, snapshot);
     if (denial.isPresent()) {
       // A running host stays ready, so that nothing replaces it.
       if (!InfraContract.isMachineProvisioned(object)) {
@@ -342,7 +342,7 @@ public abstract class InfraMachineController<
       return plan.build();
     }
     if (infrastructure.isPresent() && remembered.removable()) {
-      Optional<String> denial = denial(infrastructure.get(), snapshot);
+      Optional<String> denial = denial(infrastructure.get(), remembered, snapshot);
       if (denial.isPresent()) {
         reportWaiting(object, NOT_PERMITTED, denial.get(), snapshot);
         return plan.build();

@@ -75,8 +75,8 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
 
   protected abstract String finalizer();
 
-  /** Why the cluster's account may make no call at all, not even to delete; empty if it may. */
-  protected Optional<String> denial(C cluster, ClusterSnapshot snapshot) {
+  /** Why the cluster's account may make no call for these parts, not even a deletion. */
+  protected Optional<String> denial(C cluster, Parts parts, ClusterSnapshot snapshot) {
     return Optional.empty();
   }
 
@@ -237,7 +237,7 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
       return;
     }
     if (cluster.isPresent() && scope.memory().removable()) {
-      Optional<String> denial = denial(cluster.get(), scope.snapshot());
+      Optional<String> denial = denial(cluster.get(), scope.memory(), scope.snapshot());
       if (denial.isPresent()) {
         show(
             scope,

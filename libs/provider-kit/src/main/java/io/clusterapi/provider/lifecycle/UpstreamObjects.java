@@ -46,6 +46,11 @@ public final class UpstreamObjects {
     return Optional.empty();
   }
 
+  /** A survey calls the cloud before it asks for other refusals. */
+  private static void refuse(String denial) {
+    throw new Unfit("is refused: " + denial);
+  }
+
   private static <C extends HasMetadata> UpstreamObject ofCluster(
       InfraClusterController<C> controller, HasMetadata given, ClusterSnapshot snapshot) {
     C object = controller.type().cast(given);
@@ -57,6 +62,7 @@ public final class UpstreamObjects {
                 () ->
                     new Unfit(
                         "is not owned by its Cluster.\nLet upstream set metadata.ownerReferences."));
+    controller.denial(object, Parts.NONE, snapshot).ifPresent(UpstreamObjects::refuse);
     return new UpstreamObject(
         object,
         PartOwner.of(object, snapshot.cluster()),
@@ -90,6 +96,7 @@ public final class UpstreamObjects {
           "needs the parts of %s %s."
               .formatted(cluster.getKind(), cluster.getMetadata().getName()));
     }
+    controller.denial(cluster, Parts.NONE, snapshot).ifPresent(UpstreamObjects::refuse);
     HostContext<C> context =
         new HostContext<>(cluster, clusterParts.orElse(Parts.NONE), request, snapshot.cluster());
     return new UpstreamObject(

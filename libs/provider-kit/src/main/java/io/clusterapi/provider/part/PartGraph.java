@@ -457,7 +457,7 @@ public final class PartGraph {
       }
     }
     return new PartPlan(
-        situation.remembered().with(parts),
+        parts().plannedWith(situation.account()),
         List.copyOf(effects),
         complete,
         Optional.ofNullable(wakeAt));

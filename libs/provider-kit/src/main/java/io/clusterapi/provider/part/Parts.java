@@ -18,11 +18,14 @@ import java.util.stream.Stream;
  * @param parts by key
  * @param predecessor null unless the owner has adopted the parts of a removed object
  * @param settings the fields of a pool that new instances get; null unless its rollouts may be held
+ * @param identity of the account with which the parts were last planned; null for parts of release
+ *     0.5
  */
 public record Parts(
     Map<String, PartState> parts,
     @JsonInclude(JsonInclude.Include.NON_NULL) PreviousOwner predecessor,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Map<String, JsonNode> settings) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Map<String, JsonNode> settings,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String identity) {
   public static final Parts NONE = new Parts(Map.of());
 
   public Parts {
@@ -31,16 +34,27 @@ public record Parts(
 
   /** The parts of an owner that has made them itself. */
   public Parts(Map<String, PartState> parts) {
-    this(parts, null, null);
+    this(parts, null, null, null);
   }
 
   /** Other states of the same owner's parts. */
   public Parts with(Map<String, PartState> states) {
-    return new Parts(states, predecessor, settings);
+    return new Parts(states, predecessor, settings, identity);
   }
 
   public Parts withSettings(Map<String, JsonNode> next) {
-    return new Parts(parts, predecessor, next);
+    return new Parts(parts, predecessor, next, identity);
+  }
+
+  public Parts plannedWith(Account account) {
+    return new Parts(parts, predecessor, settings, account.identity());
+  }
+
+  /**
+   * Whether the account's identity has served these parts last. Any may have served those of 0.5.
+   */
+  public boolean wereServedBy(Account account) {
+    return identity == null ? !parts.isEmpty() : identity.equals(account.identity());
   }
 
   /** These parts of a removed object, for its successor. */
@@ -50,7 +64,8 @@ public record Parts(
         : new Parts(
             parts,
             new PreviousOwner(removed.getMetadata().getUid(), removed.getMetadata().getName()),
-            settings);
+            settings,
+            identity);
   }
 
   /** The same parts, each of which is applied once more. */

@@ -99,7 +99,7 @@ public final class AzureClusterController extends InfraClusterController<AzureCl
   }
 
   @Override
-  protected Optional<String> denial(AzureCluster cluster, ClusterSnapshot snapshot) {
+  protected Optional<String> denial(AzureCluster cluster, Parts parts, ClusterSnapshot snapshot) {
     return Identities.denial(cluster, snapshot);
   }
 

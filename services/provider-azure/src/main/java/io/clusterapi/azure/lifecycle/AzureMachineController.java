@@ -60,7 +60,7 @@ public final class AzureMachineController
   }
 
   @Override
-  protected Optional<String> denial(AzureCluster cluster, ClusterSnapshot snapshot) {
+  protected Optional<String> denial(AzureCluster cluster, Parts parts, ClusterSnapshot snapshot) {
     return Identities.denial(cluster, snapshot);
   }
 

@@ -46,7 +46,7 @@ public final class AzurePoolController extends InfraPoolController<AzureMachineP
   }
 
   @Override
-  protected Optional<String> denial(AzureCluster cluster, ClusterSnapshot snapshot) {
+  protected Optional<String> denial(AzureCluster cluster, Parts parts, ClusterSnapshot snapshot) {
     return Identities.denial(cluster, snapshot);
   }
 
