@@ -1,6 +1,7 @@
 package io.clusterapi.vsphere;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.infrastructure.vsphere.VSphereCluster;
@@ -10,11 +11,14 @@ import io.clusterapi.model.infrastructure.vsphere.VSphereMachine;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachineTemplate;
 import io.clusterapi.provider.contract.OnSimulator;
 import io.clusterapi.provider.contract.ProviderRun;
+import io.clusterapi.provider.lifecycle.UpstreamObjects;
 import io.clusterapi.simulator.cloud.Fault;
 import io.clusterapi.simulator.cloud.LedgerEntry;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The whole provider, from planners to SOAP client, with a simulated vCenter. */
@@ -86,7 +90,7 @@ class ClusterOnSimulatorTest extends OnSimulator<VSphereFixture> {
     fixture.identities(false);
     run.snapshot().delete(run.object(VSphereClusterIdentity.class, "everybody"));
     run.deprovision("w-0");
-    untilSaid(run, "VirtualMachineProvisioned", "Wanted VSphereClusterIdentity everybody");
+    untilSaid(run, "VirtualMachineProvisioned", "wanted VSphereClusterIdentity everybody");
     assertThat(count("virtual-machine")).isEqualTo(1);
 
     fixture.identities(true);
@@ -113,6 +117,42 @@ class ClusterOnSimulatorTest extends OnSimulator<VSphereFixture> {
                         text.startsWith("VirtualMachineProvisioned")
                             && text.contains("does not allow")));
     assertThat(run.surroundings().judge().hosts()).isZero();
+    run.delete();
+  }
+
+  @Test
+  void anIdentityThatNeverAllowedTheNamespaceMakesNoCall() {
+    VSphereClusterIdentity closed = everybody();
+    closed.getSpec().allowedNamespaces = null;
+    ProviderRun run = provisioned(closed, VSphereFixture.cluster(), VSphereFixture.template());
+    run.create();
+    var calls = Map.copyOf(cloud.simulator().faults().calls());
+
+    run.edit(
+        (VSphereCluster) run.clusterObject(),
+        next -> next.getSpec().identityRef = ofEverybody().getSpec().identityRef);
+    run.deprovision("w-0");
+    run.during(Duration.ofSeconds(2));
+
+    assertThat(cloud.simulator().faults().calls()).isEqualTo(calls);
+    untilSaid(run, "VirtualMachineProvisioned", "does not allow");
+    assertThatThrownBy(
+            () -> UpstreamObjects.of(run.machineObject("cp-0"), fixture.service(), run.snapshot()))
+        .as("a takeover")
+        .hasMessageContaining("does not allow");
+  }
+
+  @Test
+  void anIdentityThatNoLongerAllowsTheNamespaceStillDeletes() {
+    ProviderRun run = provisioned(everybody(), ofEverybody(), VSphereFixture.template());
+    run.create();
+    // Released builds stored no identity with the parts.
+    run.snapshot().forget(run.machineObject("w-0"), "identity");
+
+    run.edit(
+        run.object(VSphereClusterIdentity.class, "everybody"),
+        next -> next.getSpec().allowedNamespaces = null);
+
     run.delete();
   }
 

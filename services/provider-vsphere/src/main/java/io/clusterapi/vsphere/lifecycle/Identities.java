@@ -6,6 +6,7 @@ import io.clusterapi.model.infrastructure.vsphere.VSphereClusterIdentity;
 import io.clusterapi.model.infrastructure.vsphere.VSphereIdentityReference;
 import io.clusterapi.provider.lifecycle.InfraClusterController.Refusal;
 import io.clusterapi.provider.lifecycle.NamespacePermission;
+import io.clusterapi.provider.part.Parts;
 import io.clusterapi.vsphere.planning.VCenterAccount;
 import java.util.Optional;
 
@@ -39,6 +40,13 @@ final class Identities {
   static boolean uses(VSphereCluster cluster, String identity) {
     VSphereIdentityReference reference = cluster.getSpec().identityRef;
     return reference != null && IDENTITY.equals(reference.kind) && identity.equals(reference.name);
+  }
+
+  /** An identity that withdraws its consent still serves the parts that it has served. */
+  static Optional<String> denial(VSphereCluster cluster, Parts parts, ClusterSnapshot snapshot) {
+    return parts.wereServedBy(account(cluster, snapshot).account())
+        ? Optional.empty()
+        : refusal(cluster, snapshot).map(Refusal::message);
   }
 
   static Optional<Refusal> refusal(VSphereCluster cluster, ClusterSnapshot snapshot) {

@@ -65,6 +65,11 @@ public final class VSphereMachineController
   }
 
   @Override
+  protected Optional<String> denial(VSphereCluster cluster, Parts parts, ClusterSnapshot snapshot) {
+    return Identities.denial(cluster, parts, snapshot);
+  }
+
+  @Override
   protected String finalizer() {
     return FINALIZER;
   }
