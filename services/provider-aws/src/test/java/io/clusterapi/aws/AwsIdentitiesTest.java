@@ -13,7 +13,9 @@ import io.clusterapi.model.infrastructure.aws.AWSClusterRoleIdentitySpec;
 import io.clusterapi.model.infrastructure.aws.AWSClusterStaticIdentity;
 import io.clusterapi.model.infrastructure.aws.AWSClusterStaticIdentitySpec;
 import io.clusterapi.model.infrastructure.aws.AWSIdentityReference;
+import io.clusterapi.model.infrastructure.aws.AWSMachinePool;
 import io.clusterapi.model.infrastructure.aws.AllowedNamespaces;
+import io.clusterapi.provider.contract.PoolRun;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.contract.SimulatedCloud;
 import io.clusterapi.provider.driver.PartDriver;
@@ -293,6 +295,49 @@ class AwsIdentitiesTest {
                             && text.contains("does not allow the namespace")));
     assertThat(run.surroundings().judge().hosts()).isZero();
     run.delete();
+  }
+
+  @Test
+  void onlyAnIdentityThatOnceAllowedTheNamespaceDeletes() {
+    fixture.identities.keys("team", "111122223333");
+    fixture.identities.keys("closed", "111122223333");
+    ProviderRun run =
+        run(
+            cluster("AWSClusterStaticIdentity", "team"),
+            keys("team", everywhere()),
+            keys("closed", null));
+    run.create();
+    PoolRun pool = new PoolRun(run, fixture.declarePool("workers"));
+    pool.start(1);
+    pool.untilRunning(1);
+    run.edit(
+        run.object(AWSClusterStaticIdentity.class, "team"),
+        next -> next.getSpec().allowedNamespaces = null);
+
+    waitsForItsIdentity(
+        run,
+        () -> {
+          run.deprovision("w-0");
+          pool.change(request -> request.setDiscarded(true));
+        });
+    run.deprovision("cp-0");
+    run.until(
+        "the hosts are gone",
+        () -> run.machines().isEmpty() && run.snapshot().list(AWSMachinePool.class).isEmpty());
+    waitsForItsIdentity(run, run::deleteCluster);
+
+    run.until("the cluster is gone", run::gone);
+    assertThat(run.surroundings().judge().left()).isEmpty();
+  }
+
+  private void waitsForItsIdentity(ProviderRun run, Runnable deletion) {
+    run.edit((AWSCluster) run.clusterObject(), next -> next.getSpec().identityRef.name = "closed");
+    var calls = Map.copyOf(cloud.simulator().faults().calls());
+    deletion.run();
+    run.restart();
+    run.during(Duration.ofSeconds(2));
+    assertThat(cloud.simulator().faults().calls()).isEqualTo(calls);
+    run.edit((AWSCluster) run.clusterObject(), next -> next.getSpec().identityRef.name = "team");
   }
 
   private void refuses(String message, HasMetadata... declared) {

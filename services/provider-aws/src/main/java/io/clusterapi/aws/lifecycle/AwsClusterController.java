@@ -30,6 +30,11 @@ public final class AwsClusterController extends InfraClusterController<AWSCluste
   }
 
   @Override
+  protected Optional<String> denial(AWSCluster cluster, Parts parts, ClusterSnapshot snapshot) {
+    return PrincipalUsage.denial(cluster, parts, snapshot);
+  }
+
+  @Override
   protected String finalizer() {
     return FINALIZER;
   }

@@ -40,6 +40,11 @@ public final class AwsMachineController
   }
 
   @Override
+  protected Optional<String> denial(AWSCluster cluster, Parts parts, ClusterSnapshot snapshot) {
+    return PrincipalUsage.denial(cluster, parts, snapshot);
+  }
+
+  @Override
   protected String finalizer() {
     return FINALIZER;
   }

@@ -42,6 +42,11 @@ public final class AwsPoolController extends InfraPoolController<AWSMachinePool,
   }
 
   @Override
+  protected Optional<String> denial(AWSCluster cluster, Parts parts, ClusterSnapshot snapshot) {
+    return PrincipalUsage.denial(cluster, parts, snapshot);
+  }
+
+  @Override
   protected String finalizer() {
     return "awsmachinepool.infrastructure.cluster.x-k8s.io";
   }

@@ -46,6 +46,12 @@ public final class EksControlPlaneController
   }
 
   @Override
+  protected Optional<String> denial(
+      AWSManagedControlPlane plane, Parts parts, ClusterSnapshot snapshot) {
+    return PrincipalUsage.denial(new EksNetwork(plane), parts, snapshot);
+  }
+
+  @Override
   protected String finalizer() {
     return "awsmanagedcontrolplane.controlplane.cluster.x-k8s.io";
   }

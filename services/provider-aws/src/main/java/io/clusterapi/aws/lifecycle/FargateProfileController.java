@@ -27,6 +27,11 @@ public final class FargateProfileController
   }
 
   @Override
+  protected Optional<String> denial(AWSCluster cluster, Parts parts, ClusterSnapshot snapshot) {
+    return PrincipalUsage.denial(cluster, parts, snapshot);
+  }
+
+  @Override
   protected String finalizer() {
     return "awsfargateprofile.infrastructure.cluster.x-k8s.io";
   }

@@ -42,6 +42,11 @@ public final class NodeGroupController
   }
 
   @Override
+  protected Optional<String> denial(AWSCluster cluster, Parts parts, ClusterSnapshot snapshot) {
+    return PrincipalUsage.denial(cluster, parts, snapshot);
+  }
+
+  @Override
   protected String finalizer() {
     return "awsmanagedmachinepools.infrastructure.cluster.x-k8s.io";
   }

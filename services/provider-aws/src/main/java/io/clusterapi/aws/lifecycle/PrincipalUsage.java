@@ -9,6 +9,7 @@ import io.clusterapi.model.infrastructure.aws.AWSClusterStaticIdentity;
 import io.clusterapi.model.infrastructure.aws.AllowedNamespaces;
 import io.clusterapi.provider.lifecycle.InfraClusterController.Refusal;
 import io.clusterapi.provider.lifecycle.NamespacePermission;
+import io.clusterapi.provider.part.Parts;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -21,6 +22,13 @@ final class PrincipalUsage {
   private static final String UNAUTHORIZED = "PrincipalUsageUnauthorized";
 
   private PrincipalUsage() {}
+
+  /** An identity that withdraws its consent still serves the parts that it has served. */
+  static Optional<String> denial(AWSCluster cluster, Parts parts, ClusterSnapshot snapshot) {
+    return parts.wereServedBy(AwsClusterController.accountOf(cluster))
+        ? Optional.empty()
+        : refusal(cluster, snapshot).map(Refusal::message);
+  }
 
   static Optional<Refusal> refusal(AWSCluster cluster, ClusterSnapshot snapshot) {
     Set<AwsIdentity> seen = new HashSet<>();
