@@ -95,6 +95,12 @@ class SharedAzureIdentityTest {
     awaitSaid("AzureCluster", "does not allow the namespace guest");
     assertThat(resources()).isEmpty();
 
+    allow("{list: [], selector: {matchLabels: {stage: prod}}}");
+    stack.api().delete(AZURE, "AzureClusterIdentity", "lender", "fleet");
+    cluster.await(
+        "the end of the identity",
+        () -> stack.api().list(AZURE, "AzureClusterIdentity", "lender").items().isEmpty());
+
     allow("{list: null}");
     awaitSaid("AzureCluster", "needs the password");
     assertThat(cluster.secret("guest-azure-json", "azure.json")).isEmpty();

@@ -1,5 +1,6 @@
 package io.clusterapi.model;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,14 +88,23 @@ public interface ProviderDescriptor {
     return Map.of();
   }
 
-  /** The other objects outside its namespace that an object uses, by kind. A move copies them. */
+  /**
+   * The other objects outside its namespace that an object uses, by kind, and its identities. A
+   * move copies them.
+   */
   default Map<String, UsedObject.Reader> usedObjects() {
     return Map.of();
   }
 
-  /** The identities that objects use, by kind. Other objects among them do no harm. */
-  default Map<String, UsedObject.Reader> usedIdentities() {
-    return usedObjects();
+  /**
+   * Whether a namespaced identity may serve another namespace. Only then do the clusters there hold
+   * its deletion.
+   *
+   * @param labels of that namespace; empty while they are unknown
+   */
+  default boolean mayLend(
+      JsonNode identitySpec, String namespace, Optional<Map<String, String>> labels) {
+    return false;
   }
 
   /**

@@ -235,6 +235,19 @@ class DeclaredValuesTest extends OnSimulator<AzureFixture> {
     run.until("the cluster is gone", run::gone);
   }
 
+  @ParameterizedTest
+  @CsvSource({"3, needs feature level 4", "4, other/id is missing"})
+  void anIdentityOfAnotherNamespaceIsLookedUpFromLevelFour(int level, String message) {
+    HasMetadata[] file = file(TWO_SUBNETS);
+    ((AzureCluster) file[1]).getSpec().identityRef.namespace = "other";
+    ProviderRun run = run(file);
+    run.snapshot().setLevel(level);
+
+    untilSaid(run, message);
+
+    assertThat(cloud.simulator().faults().calls()).isEmpty();
+  }
+
   private ProviderRun inRegion(String region) {
     HasMetadata[] file = file(TWO_SUBNETS);
     ((AzureCluster) file[1]).getSpec().location = region;

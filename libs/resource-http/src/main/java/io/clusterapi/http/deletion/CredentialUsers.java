@@ -33,6 +33,13 @@ public final class CredentialUsers implements InternalCall {
   private final String identityNamespace;
   private final ResourceStore store;
   private final PublishedClusters clusters;
+  private final NamespaceLabels labels;
+
+  /** The labels of each Namespace by its name, as this service last heard of them. */
+  @FunctionalInterface
+  public interface NamespaceLabels {
+    Uni<Map<String, Map<String, String>>> read();
+  }
 
   /**
    * @param settings gives the value of a setting, if it has one
@@ -41,7 +48,8 @@ public final class CredentialUsers implements InternalCall {
       Owner owner,
       Function<String, Optional<String>> settings,
       ResourceStore store,
-      PublishedClusters clusters) {
+      PublishedClusters clusters,
+      NamespaceLabels labels) {
     this.provider = ProviderCatalog.of(owner);
     this.identityNamespace =
         provider
@@ -53,6 +61,7 @@ public final class CredentialUsers implements InternalCall {
             .orElse("");
     this.store = store;
     this.clusters = clusters;
+    this.labels = labels;
   }
 
   @Override
@@ -82,15 +91,61 @@ public final class CredentialUsers implements InternalCall {
             .transformToIterable(ResourcePage::items)
             .collect()
             .asList()
-            .map(objects -> follow(used, indexByUsed(objects), false));
+            .chain(this::indexWithConsent)
+            .map(index -> follow(used, index, false));
     return used.kind().equals("Secret") ? users.chain(this::addClusterStates) : users;
+  }
+
+  /**
+   * Anybody can name the identity of another namespace, so such a user counts only with consent.
+   */
+  private Uni<Map<UsedObject, List<StoredResource>>> indexWithConsent(
+      List<StoredResource> objects) {
+    Map<UsedObject, List<StoredResource>> index = indexByUsed(objects);
+    List<StoredResource> lenders =
+        objects.stream()
+            .filter(
+                object -> object.kind().namespaced() && CredentialUser.isIdentity(object.kind()))
+            .filter(
+                identity ->
+                    index.getOrDefault(asUsed(identity), List.of()).stream()
+                        .anyMatch(user -> !user.namespace().equals(identity.namespace())))
+            .toList();
+    if (lenders.isEmpty()) {
+      return Uni.createFrom().item(index);
+    }
+    return labels
+        .read()
+        .map(
+            known -> {
+              for (StoredResource identity : lenders) {
+                index
+                    .get(asUsed(identity))
+                    .removeIf(user -> !serves(identity, user.namespace(), known));
+              }
+              return index;
+            });
+  }
+
+  private boolean serves(
+      StoredResource identity, String namespace, Map<String, Map<String, String>> known) {
+    JsonNode spec = identity.object().path("spec");
+    return namespace.equals(identity.namespace())
+        || (spec.isObject()
+            && provider
+                .orElseThrow()
+                .mayLend(spec, namespace, Optional.ofNullable(known.get(namespace))));
+  }
+
+  private static UsedObject asUsed(StoredResource object) {
+    return new UsedObject(object.kind().kind(), object.namespace(), object.name());
   }
 
   private Map<UsedObject, List<StoredResource>> indexByUsed(List<StoredResource> objects) {
     Map<UsedObject, List<StoredResource>> index = new HashMap<>();
     for (StoredResource object : objects) {
       provider.stream()
-          .flatMap(own -> Stream.of(own.usedIdentities(), own.usedSecrets()))
+          .flatMap(own -> Stream.of(own.usedObjects(), own.usedSecrets()))
           .flatMap(readers -> Stream.ofNullable(readers.get(object.kind().kind())))
           .flatMap(
               reader ->
@@ -113,8 +168,7 @@ public final class CredentialUsers implements InternalCall {
       Kind kind = object.kind();
       boolean deleted = viaDeleted || Holds.isDeleting(object.object());
       if (CredentialUser.isIdentity(kind)) {
-        users.addAll(
-            follow(new UsedObject(kind.kind(), object.namespace(), object.name()), index, deleted));
+        users.addAll(follow(asUsed(object), index, deleted));
       } else {
         users.add(
             new CredentialUser(

@@ -1,5 +1,6 @@
 package io.clusterapi.http.serving;
 
+import io.clusterapi.events.ResourceChanged;
 import io.clusterapi.http.InternalCall;
 import io.clusterapi.http.ServiceClient;
 import io.clusterapi.http.deletion.CredentialUsers;
@@ -8,6 +9,7 @@ import io.clusterapi.http.deletion.HoldWatch;
 import io.clusterapi.loop.persistence.ClusterRows;
 import io.clusterapi.loop.persistence.Fence;
 import io.clusterapi.loop.persistence.ResourceStore;
+import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.model.CredentialUser;
 import io.clusterapi.model.Mapper;
@@ -23,9 +25,11 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.time.Clock;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.eclipse.microprofile.config.Config;
 
 /** Connects the guard of deletions to the store and to the providers. */
@@ -39,7 +43,18 @@ class DeletionBeans {
         service.owner(),
         key -> config.getOptionalValue(key, String.class),
         store,
-        rows::readPublishedClusters);
+        rows::readPublishedClusters,
+        () -> rows.read(ClusterKey.shared(""), Set.of()).map(DeletionBeans::namespaceLabels));
+  }
+
+  private static Map<String, Map<String, String>> namespaceLabels(ClusterRows.Rows rows) {
+    Map<String, Map<String, String>> labels = new HashMap<>();
+    for (ClusterRows.ViewRow view : rows.views()) {
+      if (view.kind().equals("Namespace") && view.state() instanceof ResourceChanged namespace) {
+        labels.put(view.name(), namespace.getMeta().getLabels());
+      }
+    }
+    return labels;
   }
 
   @Produces

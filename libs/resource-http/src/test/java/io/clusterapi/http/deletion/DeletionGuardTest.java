@@ -120,6 +120,36 @@ class DeletionGuardTest {
     assertThat(review(source, LATER)).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          false | team    | null
+          false | team    | {list: []}
+          false | team    | {list: [other], selector: {}}
+          false | team    | {selector: {matchLabels: {stage: prod}}}
+          true  | team    | {selector: {matchLabels: {stage: dev}}}
+          true  | unheard | {selector: {matchLabels: {stage: prod}}}
+          true  | team    | {list: [team]}
+          true  | team    | {}
+          true  | lender  | null
+          """)
+  void anotherNamespaceHoldsAnIdentityAndItsSecretOnlyWithConsent(
+      boolean held, String namespace, String allowed) throws IOException {
+    StoredResource secret = put("Secret", "lender", "password", "data: {clientSecret: YQ==}");
+    StoredResource identity =
+        put(
+            "AzureClusterIdentity",
+            "lender",
+            "id",
+            "spec: {clientSecret: {name: password}, allowedNamespaces: %s}".formatted(allowed));
+    put("AzureCluster", namespace, "shop", "spec: {identityRef: {name: id, namespace: lender}}");
+
+    assertThat(find(delete(secret)).isPresent()).isEqualTo(held);
+    assertThat(find(delete(identity)).isPresent()).isEqualTo(held);
+  }
+
   @Test
   void identitiesThatNoClusterNeedsGoAtOnce() throws IOException {
     put("AWSCluster", "team", "shop", "{}");
@@ -194,7 +224,12 @@ class DeletionGuardTest {
     asked.add(provider);
     return providersDown
         ? Uni.createFrom().failure(new IllegalStateException("down"))
-        : new CredentialUsers(Owner.provider(provider), key -> Optional.empty(), store, clusters)
+        : new CredentialUsers(
+                Owner.provider(provider),
+                key -> Optional.empty(),
+                store,
+                clusters,
+                () -> Uni.createFrom().item(Map.of("team", Map.of("stage", "dev"))))
             .find(used);
   }
 

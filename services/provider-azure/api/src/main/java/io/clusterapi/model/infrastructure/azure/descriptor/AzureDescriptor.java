@@ -1,7 +1,10 @@
 package io.clusterapi.model.infrastructure.azure.descriptor;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
+import io.clusterapi.model.LabelSelectors;
+import io.clusterapi.model.Mapper;
 import io.clusterapi.model.ProviderDescriptor;
 import io.clusterapi.model.ProviderPolicy;
 import io.clusterapi.model.ProviderSimulation;
@@ -10,6 +13,7 @@ import io.clusterapi.model.admission.EmptyValues;
 import io.clusterapi.model.admission.PoolTemplateRules;
 import io.clusterapi.model.admission.ProviderRules;
 import io.clusterapi.model.admission.Rules;
+import io.clusterapi.model.infrastructure.azure.AzureClusterIdentitySpec;
 import io.clusterapi.model.move.UpstreamLayout;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -167,6 +171,21 @@ public final class AzureDescriptor
   @Override
   public List<String> credentialKeys() {
     return List.of("clientSecret");
+  }
+
+  @Override
+  public boolean mayLend(
+      JsonNode identitySpec, String namespace, Optional<Map<String, String>> labels) {
+    var allowed = Mapper.value(identitySpec, AzureClusterIdentitySpec.class).allowedNamespaces;
+    if (allowed == null) {
+      return false;
+    }
+    boolean all = allowed.list == null && allowed.selector == null;
+    boolean listed = allowed.list != null && allowed.list.contains(namespace);
+    boolean selected =
+        !LabelSelectors.isEmpty(allowed.selector)
+            && labels.map(known -> LabelSelectors.matches(allowed.selector, known)).orElse(true);
+    return all || listed || selected;
   }
 
   @Override
