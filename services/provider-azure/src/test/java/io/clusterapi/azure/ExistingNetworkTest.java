@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.azure.cloud.AzureCalls;
 import io.clusterapi.azure.planning.ArmType;
+import io.clusterapi.azure.planning.AzureTags;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.admission.gate.Admission;
@@ -22,6 +23,8 @@ import org.junit.jupiter.api.Test;
 
 /** The ranges of a network that the user names, and which may exist or not. */
 class ExistingNetworkTest extends OnSimulator<AzureFixture> {
+  private static final String IN_OTHER_GROUP =
+      "\"networkSpec\":{\"vnet\":{\"resourceGroup\":\"wires\"}}";
   private static final String PLAIN =
       """
       "networkSpec":{"vnet":{"name":"campus"},
@@ -111,6 +114,80 @@ class ExistingNetworkTest extends OnSimulator<AzureFixture> {
         .containsExactly("192.168.0.9");
   }
 
+  @Test
+  void aMissingGroupOfTheNetworkComesAndGoesWithTheCluster() {
+    ProviderRun run = declare(IN_OTHER_GROUP);
+    untilReady(run);
+    assertThat(live())
+        .filteredOn(entry -> entry.id().endsWith("/wires"))
+        .extracting(entry -> entry.tags().get(AzureTags.OWNER_UID))
+        .as("a mark that release 0.5 leaves alone")
+        .containsExactly(run.clusterObject().getMetadata().getUid() + "-network");
+    run.restart();
+
+    run.delete();
+
+    assertThat(live()).isEmpty();
+  }
+
+  @Test
+  void theNetworksGroupStaysWhileItHoldsAResourceOfOthers() {
+    ProviderRun run = declare(IN_OTHER_GROUP);
+    untilReady(run);
+    make("wires", ArmType.ROUTE_TABLE, "theirs", "{}");
+
+    run.deleteCluster();
+    run.until("the cluster is gone", run::gone);
+
+    assertThat(namesLeft()).containsExactlyInAnyOrder("wires", "theirs");
+  }
+
+  /** The identity may have rights on the network alone. */
+  @Test
+  void anExistingGroupOfTheNetworkIsNoPartOfTheCluster() {
+    ProviderRun run = declare(IN_OTHER_GROUP);
+    make("wires", ArmType.GROUP, "", "{}");
+    untilReady(run);
+    assertThat(run.clusterParts().values())
+        .filteredOn(part -> part.kind().equals(ArmType.GROUP.part()))
+        .hasSize(1);
+
+    run.deleteCluster();
+    run.until("the cluster is gone", run::gone);
+
+    assertThat(namesLeft()).containsExactly("wires");
+  }
+
+  @Test
+  void anIdentifierChangesOnlyWithTheNameThatItEndsIn() {
+    String other = ArmType.ROUTE_TABLE.id(AzureFixture.SUBSCRIPTION, "demo", "other");
+    ProviderRun run =
+        declare(
+            """
+        "networkSpec":{"subnets":[{"name":"a","role":"cluster","routeTable":{"name":"r","id":"%s"}}]}
+        """
+                .formatted(other));
+    untilReady(run);
+    assertThat(network(run).subnets.get(0).routeTable.id).isEqualTo(other);
+
+    edit(
+        run,
+        network -> {
+          SubnetSpec subnet = network.subnets.get(0);
+          subnet.routeTable.name = "next";
+          subnet.natGateway.name = "next";
+          subnet.natGateway.ip.name = "next";
+        });
+    untilReady(run);
+
+    assertThat(network(run).subnets.get(0).routeTable.id).isEqualTo(other);
+    assertThat(network(run).subnets.get(0).natGateway.id).endsWith("/next");
+  }
+
+  private List<String> namesLeft() {
+    return live().stream().map(entry -> entry.id().replaceFirst(".*/", "")).toList();
+  }
+
   private ProviderRun declare(String fields) {
     return ProviderRun.of(fixture, cloud, AzureNetworksFixture.objects(AzureFixture.NAME, fields));
   }
@@ -127,11 +204,15 @@ class ExistingNetworkTest extends OnSimulator<AzureFixture> {
   }
 
   private void make(ArmType type, String name, String properties) {
+    make("demo", type, name, properties);
+  }
+
+  private void make(String group, ArmType type, String name, String properties) {
     AzureCalls.put(
         fixture.calls(),
         AzureFixture.ACCOUNT,
         type,
-        type.id(AzureFixture.SUBSCRIPTION, "demo", name),
+        type.id(AzureFixture.SUBSCRIPTION, group, name),
         "{\"location\":\"westeurope\",\"properties\":%s}".formatted(properties));
   }
 

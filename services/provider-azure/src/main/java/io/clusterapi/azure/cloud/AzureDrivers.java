@@ -32,6 +32,7 @@ public final class AzureDrivers {
         case SCALE_SET -> all.add(new ScaleSetDriver(calls, bootstrap));
         case ROLE_ASSIGNMENT -> all.add(new RoleAssignmentDriver(calls));
         case NAT_RULE -> all.add(new SshRuleDriver(calls));
+        case PUBLIC_ADDRESS -> all.add(new AddressDriver(calls, absences, offers));
         case PEERING -> all.add(new PeeringDriver(calls, absences));
         case DNS_RECORD -> all.add(new DnsRecordDriver(calls, absences));
         default -> all.add(new DocumentDriver(calls, type, absences));

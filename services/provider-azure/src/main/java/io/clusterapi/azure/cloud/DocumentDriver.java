@@ -98,6 +98,9 @@ class DocumentDriver extends ArmDriver {
           attempt.request().verb() == Verb.DELETE
               ? found.path("tags").path(AzureTags.OWNER_UID).asText().equals(AzureTags.SHARED)
               : kept(attempt).path("tags").equals(found.path("tags"));
+      case GROUP ->
+          AzureTags.ownerValue(attempt.owner().mark(), attempt.key())
+              .equals(found.path("tags").path(AzureTags.OWNER_UID).asText());
       default -> super.ours(attempt, found);
     };
   }
@@ -134,11 +137,17 @@ class DocumentDriver extends ArmDriver {
         .list(attempt.account(), type, id + "/resources")
         .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
         .transform(failure -> lookingAgain(id))
-        .map(
-            contents ->
-                contents.stream()
-                    .anyMatch(resource -> AzureTags.isOfAnotherCluster(resource, attempt.owner())))
+        .map(contents -> contents.stream().anyMatch(resource -> keepsGroup(attempt, resource)))
         .invoke(shared -> awaitLateNeighbors(id, shared));
+  }
+
+  /**
+   * The cluster's Services leave nothing in the network's group, so any other resource keeps it.
+   */
+  private boolean keepsGroup(PartTry attempt, ObjectNode resource) {
+    return attempt.key().equals(PartKeys.KEY_NETWORK_GROUP)
+        ? !super.ours(attempt, resource)
+        : AzureTags.isOfAnotherCluster(resource, attempt.owner());
   }
 
   /** One list may lack a neighbor's new resources, which would go with the group. */

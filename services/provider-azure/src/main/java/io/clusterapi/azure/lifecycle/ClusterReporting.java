@@ -87,7 +87,8 @@ final class ClusterReporting {
           withoutPassword.get().message());
     } else if (complete) {
       conditions.isTrue(AzureConditions.NETWORK);
-    } else if (built && awaitedZones.get().message() != null) {
+    } else if (parts.ready(PartKeys.KEY_NETWORK).isPresent()
+        && awaitedZones.map(PartState::message).isPresent()) {
       conditions.isFalse(
           AzureConditions.NETWORK,
           Severity.Warning,
@@ -169,14 +170,9 @@ final class ClusterReporting {
     }
   }
 
-  /** The user's value stays. Only the identifier of a sibling follows, as after a new name. */
+  /** A stored value may be the user's, so it stays. */
   private static String identifier(String stored, PartState part) {
-    String siblings = part.id().substring(0, part.id().lastIndexOf('/') + 1);
-    boolean follows =
-        stored == null
-            || stored.isEmpty()
-            || (stored.startsWith(siblings) && !stored.equalsIgnoreCase(part.id()));
-    return follows ? part.id() : stored;
+    return stored == null || stored.isEmpty() ? part.id() : stored;
   }
 
   private void failureDomains() {

@@ -19,6 +19,12 @@ public final class AzureTags {
   /** Value in place of the UID for a resource that all machines of a cluster share. */
   public static final String SHARED = "shared";
 
+  /**
+   * Follows the UID on the network's group. Release 0.5 does not want that part, and would delete a
+   * group with the plain UID together with the network.
+   */
+  private static final String OF_NETWORK_GROUP = "-network";
+
   /** Key of the part that the resource is. */
   public static final String PART = "capi.clusterapi.io_part";
 
@@ -60,6 +66,11 @@ public final class AzureTags {
         .orElse("");
   }
 
+  /** The value of {@link #OWNER_UID} for a part. */
+  public static String ownerValue(String uid, String part) {
+    return part.equals(PartKeys.KEY_NETWORK_GROUP) ? uid + OF_NETWORK_GROUP : uid;
+  }
+
   /** Tags of one part; the role may be empty. */
   public Map<String, String> of(String part, String role, String name) {
     Map<String, String> tags = new TreeMap<>(additional);
@@ -68,7 +79,7 @@ public final class AzureTags {
       tags.put(ROLE, role);
     }
     tags.put("Name", name);
-    tags.put(OWNER_UID, ownerUid);
+    tags.put(OWNER_UID, ownerValue(ownerUid, part));
     tags.put(PART, part);
     return tags;
   }

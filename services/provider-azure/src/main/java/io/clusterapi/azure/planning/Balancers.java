@@ -106,7 +106,12 @@ final class Balancers {
     ObjectNode properties = api(names, publicFrontend(frontend, address));
     properties.set("outboundRules", outboundRules(names, List.of(frontend)));
     return List.of(
-        address(PartKeys.KEY_API_ADDRESS, address, resources.address(address, label), "apiserver"),
+        resources.addressInZones(
+            PartKeys.KEY_API_ADDRESS,
+            address.name,
+            place.inEdgeZone(resources.address(address, label)),
+            "apiserver",
+            place.network().apiServerLB.availabilityZones),
         balancer(PartKeys.KEY_API_BALANCER, names, properties, "apiserver")
             .dependsOn(PartKeys.KEY_API_ADDRESS));
   }

@@ -74,17 +74,13 @@ public final class ClusterParts {
     List<PartSpec> specs = new ArrayList<>();
     specs.add(
         PartSpec.of(KEY_ZONES, PartKeys.ZONES, new Params.Zones(place.location())).lookedUp());
-    specs.add(
-        resources
-            .document(
-                KEY_GROUP,
-                ArmType.GROUP,
-                ArmType.GROUP.id(place.subscription(), place.group(), ""),
-                Json.object("location", place.location()),
-                "",
-                place.group())
-            .watched());
-    specs.add(network());
+    specs.add(group(KEY_GROUP, place.group()));
+    if (needsNetworkGroup()) {
+      specs.add(group(PartKeys.KEY_NETWORK_GROUP, place.networkGroup()));
+      specs.add(network().dependsOn(PartKeys.KEY_NETWORK_GROUP));
+    } else {
+      specs.add(network());
+    }
     specs.addAll(configs(configs));
     Optional<Boolean> own = ownNetwork();
     if (own.isEmpty()) {
@@ -102,6 +98,28 @@ public final class ClusterParts {
     specs.addAll(new Peerings(place, resources).parts(own.get()));
     specs.addAll(new PrivateDns(place, resources, cluster).parts(object.getMetadata().getUid()));
     return DesiredParts.all(specs);
+  }
+
+  private PartSpec group(String key, String name) {
+    String id = ArmType.GROUP.id(place.subscription(), name, "");
+    return resources
+        .document(key, ArmType.GROUP, id, Json.object("location", place.location()), "", name)
+        .watched();
+  }
+
+  /**
+   * The network's group becomes a part only once Azure has missed it. An identity may use an
+   * existing network without the right to read its group.
+   */
+  private boolean needsNetworkGroup() {
+    boolean missed =
+        known
+            .part(KEY_NETWORK)
+            .map(PartState::message)
+            .filter(message -> message.endsWith("(ResourceGroupNotFound)"))
+            .isPresent();
+    return known.part(PartKeys.KEY_NETWORK_GROUP).isPresent()
+        || (missed && !place.networkGroup().equalsIgnoreCase(place.group()));
   }
 
   private PartSpec network() {
@@ -155,13 +173,13 @@ public final class ClusterParts {
         String address = subnet.natGateway.ip.name;
         specs.putIfAbsent(
             PartKeys.address(address),
-            resources.inGroup(
+            resources.addressInZones(
                 PartKeys.address(address),
-                ArmType.PUBLIC_ADDRESS,
                 address,
                 resources.address(
                     subnet.natGateway.ip, ClusterResources.label(subnet.natGateway.ip)),
-                "node_outbound"));
+                "node_outbound",
+                subnet.natGateway.zones));
         ObjectNode properties =
             Json.object(
                 "publicIpAddresses",

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.infrastructure.azure.NetworkSpec.PublicIPSpec;
 import io.clusterapi.provider.part.PartSpec;
+import java.util.List;
 
 /** Makes parts of the documents of a cluster's resources, and gives them the cluster's tags. */
 final class ClusterResources {
@@ -17,10 +18,24 @@ final class ClusterResources {
 
   PartSpec document(
       String key, ArmType type, String id, ObjectNode body, String role, String name) {
+    return part(key, type, new Params.Document(id, body), role, name);
+  }
+
+  private PartSpec part(
+      String key, ArmType type, Params.Document document, String role, String name) {
     if (type.tagged()) {
-      body.set("tags", Json.object("tags", tags.of(key, role, name)).get("tags"));
+      document.body().set("tags", Json.object("tags", tags.of(key, role, name)).get("tags"));
     }
-    return PartSpec.of(key, type.part(), new Params.Document(id, body));
+    return PartSpec.of(key, type.part(), document);
+  }
+
+  /** A public address that gets the declared zones if it is new. */
+  PartSpec addressInZones(
+      String key, String name, ObjectNode body, String role, List<String> zones) {
+    ArmType type = ArmType.PUBLIC_ADDRESS;
+    return part(key, type, new Params.Document(place.id(type, name), body, zones), role, name)
+        .dependsOn(PartKeys.KEY_GROUP)
+        .watched();
   }
 
   /** A watched resource in the cluster's resource group. */

@@ -2,6 +2,7 @@ package io.clusterapi.azure.planning;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
 import java.util.Map;
 
 /** Parameters of each kind of part. Order of components is the order of the stored JSON. */
@@ -13,8 +14,18 @@ public final class Params {
    *
    * @param id its identifier
    * @param body its document; additions by Azure or others stay
+   * @param zones of a public address, if it is new; empty for those of the region
    */
-  public record Document(String id, ObjectNode body) {}
+  public record Document(
+      String id, ObjectNode body, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> zones) {
+    public Document(String id, ObjectNode body) {
+      this(id, body, List.of());
+    }
+
+    public Document {
+      zones = zones == null ? List.of() : zones;
+    }
+  }
 
   /**
    * A virtual machine.

@@ -25,6 +25,7 @@ public final class PartKeys {
 
   public static final String KEY_ZONES = "zones";
   public static final String KEY_GROUP = "resource-group";
+  public static final String KEY_NETWORK_GROUP = "network-resource-group";
   public static final String KEY_NETWORK = "virtual-network";
   public static final String KEY_API_ADDRESS = "address-apiserver";
   public static final String KEY_API_BALANCER = "load-balancer-apiserver";

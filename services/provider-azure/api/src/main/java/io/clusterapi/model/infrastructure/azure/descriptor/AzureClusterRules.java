@@ -45,6 +45,26 @@ final class AzureClusterRules implements Rules {
     if (!name.isEmpty()) {
       AzureClusterDefaults.apply(object, "spec", name, existing);
     }
+    existing
+        .filter(old -> !AzureIgnoredSettings.hasUsersNetwork(old))
+        .ifPresent(old -> dropOutdatedIds(object, old));
+  }
+
+  /** A new name makes a new resource, and the provider fills in only an empty identifier. */
+  private static void dropOutdatedIds(ObjectNode object, ObjectNode old) {
+    Map<JsonNode, JsonNode> stored = new HashMap<>();
+    Trees.at(old, "spec.networkSpec.subnets").forEach(one -> stored.put(one.path("name"), one));
+    for (JsonNode subnet : Trees.at(object, "spec.networkSpec.subnets")) {
+      for (String field : List.of("securityGroup", "routeTable", "natGateway")) {
+        JsonNode before = stored.getOrDefault(subnet.path("name"), subnet).path(field);
+        if (subnet.path(field) instanceof ObjectNode after
+            && !after.path("name").equals(before.path("name"))
+            && after.path("id").equals(before.path("id"))
+            && Trees.text(before, "id").endsWith("/" + Trees.text(before, "name"))) {
+          after.remove("id");
+        }
+      }
+    }
   }
 
   @Override
