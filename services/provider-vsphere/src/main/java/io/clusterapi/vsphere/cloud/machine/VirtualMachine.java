@@ -43,11 +43,14 @@ public final class VirtualMachine {
           "guest.net",
           "guest.toolsRunningStatus");
 
-  /** Unspecified, loopback, link-local and multicast addresses. */
+  /**
+   * Unspecified, loopback, link-local and multicast addresses. Pools on the local stack use the
+   * rest of 127.0.0.0/8.
+   */
   private static final List<IpRange> UNREACHABLE =
       Stream.of(
               "0.0.0.0",
-              "127.0.0.0/8",
+              "127.0.0.0/16",
               "169.254.0.0/16",
               "224.0.0.0/4",
               "::/127",
