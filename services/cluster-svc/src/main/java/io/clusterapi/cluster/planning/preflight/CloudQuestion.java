@@ -114,6 +114,7 @@ public final class CloudQuestion {
       } else if (ACCESS.contains(subject) && finding.result() != Finding.Result.PASSED) {
         findings.addAll(unanswered(objectOf(finding), finding.found(), finding.remedy()));
       } else if (IMAGES.contains(subject)
+          || (subject.equals(Subjects.PLACEMENT) && Finding.AGAIN.equals(finding.remedy()))
           || (finding.result() == Finding.Result.FAILED && !IGNORED.contains(subject))) {
         // A wrong instance type or key pair stops a new machine as a missing image does.
         findings.add(translate(UpgradeRisk.IMAGE, finding));

@@ -235,6 +235,10 @@ class FindingsTest {
     assertThat(answer(REPLICAS.passed(Subjects.IMAGE, "Found"))).isEqualTo("Passed image: Found");
     assertThat(answer(REPLICAS.unknown(Subjects.IMAGE, "Slow", Finding.AGAIN)))
         .startsWith("Unknown image");
+    assertThat(answer(REPLICAS.unknown(Subjects.PLACEMENT, "Slow", Finding.AGAIN)))
+        .startsWith("Unknown image");
+    assertThat(answer(REPLICAS.failed(Subjects.PLACEMENT, "Elsewhere", "Move it")))
+        .startsWith("Failed image");
     assertThat(answer(REPLICAS.unknown(Subjects.IMAGE, "Not local", "Pull it")))
         .startsWith("Warning image");
     assertThat(answer(REPLICAS.failed(Subjects.CREDENTIALS, "Wrong", "Correct")))
