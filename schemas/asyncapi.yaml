@@ -6345,7 +6345,7 @@ components:
           description: UID of the deleted object; only on tombstones.
         capi-infrastructure-kind:
           type: string
-          description: "Kind of infrastructure that the Cluster or Machine refers to, such as AWSCluster; absent without a reference."
+          description: "Kind of infrastructure that the Cluster, Machine, MachineDeployment or KubeadmControlPlane refers to, such as AWSCluster; absent without a reference."
         capi-revision:
           type: string
           description: "Revision of the sending service, decimal. It also orders tombstones."

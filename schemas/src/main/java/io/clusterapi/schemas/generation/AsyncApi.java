@@ -269,7 +269,7 @@ public final class AsyncApi {
                 "capi-revision",
                 "Revision of the sending service, decimal. It also orders tombstones.",
                 "capi-infrastructure-kind",
-                "Kind of infrastructure that the Cluster or Machine refers to, such as AWSCluster; absent without a reference.",
+                "Kind of infrastructure that the Cluster, Machine, MachineDeployment or KubeadmControlPlane refers to, such as AWSCluster; absent without a reference.",
                 "capi-deleted-uid",
                 "UID of the deleted object; only on tombstones.")));
     return schema;
