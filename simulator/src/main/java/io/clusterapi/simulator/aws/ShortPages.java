@@ -20,6 +20,7 @@ final class ShortPages {
       Set.of(
           "DescribeAutoScalingGroups",
           "DescribeCapacityReservations",
+          "DescribeDhcpOptions",
           "DescribeEgressOnlyInternetGateways",
           "DescribeHosts",
           "DescribeImages",

@@ -7,6 +7,11 @@ import java.util.Optional;
 public enum ResourceType {
   VPC("vpc", "vpc-", "InvalidVpcID.NotFound", "The vpc ID '%s' does not exist"),
   SUBNET("subnet", "subnet-", "InvalidSubnetID.NotFound", "The subnet ID '%s' does not exist"),
+  DHCP_OPTIONS(
+      "dhcp-options",
+      "dopt-",
+      "InvalidDhcpOptionID.NotFound",
+      "The dhcpOption ID '%s' does not exist"),
   INTERNET_GATEWAY(
       "internet-gateway",
       "igw-",

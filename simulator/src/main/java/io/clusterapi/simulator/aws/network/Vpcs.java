@@ -53,6 +53,15 @@ public final class Vpcs {
                     "isDefault",
                     "owner-id",
                     "ownerId")))
+        .write("CreateDhcpOptions", Vpcs::createOptions)
+        .write("AssociateDhcpOptions", Vpcs::associateOptions)
+        .read(
+            "DescribeDhcpOptions",
+            Describing.of(
+                ResourceType.DHCP_OPTIONS,
+                "DhcpOptionsId",
+                "dhcpOptionsSet",
+                Filters.of("dhcp-options-id", "dhcpOptionsId")))
         .write("DeleteVpc", this::delete)
         .write("ModifyVpcAttribute", this::modifyAttribute)
         .read("DescribeVpcAttribute", this::describeAttribute)
@@ -112,6 +121,26 @@ public final class Vpcs {
                     .put("ipv6CidrBlock", "")
                     .set("ipv6CidrBlockState", object("state", "associating")));
     return object("vpc", answer);
+  }
+
+  private static ObjectNode createOptions(Call call) {
+    String id = Ids.next("dopt-");
+    ObjectNode shown = object("dhcpOptionsId", id, "ownerId", call.account());
+    for (var option : call.parameters().groups("DhcpConfiguration")) {
+      List<ObjectNode> values =
+          option.list("Value").stream().map(value -> object("value", value)).toList();
+      Documents.list(shown, "dhcpConfigurationSet")
+          .add(object("key", option.require("Key"), "valueSet", Documents.arrayOf(values)));
+    }
+    call.transaction().put(Records.create(call, ResourceType.DHCP_OPTIONS, id, shown, Map.of()));
+    return object("dhcpOptions", shown);
+  }
+
+  private static ObjectNode associateOptions(Call call) {
+    String id = call.named(ResourceType.DHCP_OPTIONS, "DhcpOptionsId").id();
+    call.transaction()
+        .put(call.named(ResourceType.VPC, "VpcId").with(shown -> shown.put("dhcpOptionsId", id)));
+    return object("return", true);
   }
 
   private static ObjectNode association(String block, String state) {
