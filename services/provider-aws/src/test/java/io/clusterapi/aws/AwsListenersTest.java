@@ -82,6 +82,22 @@ class AwsListenersTest extends OnSimulator<AwsFixture> {
     run.delete();
   }
 
+  @Test
+  void anAdditionalListenerMayHave6443IfTheClusterHasAnotherPort() {
+    ProviderRun run =
+        run(
+            cluster(
+                "controlPlaneLoadBalancer: {loadBalancerType: nlb, additionalListeners: [{port: 6443}]}"),
+            AwsFixture.template());
+    tellPort443(run);
+    tellBindPort(run, 6443);
+    run.create();
+    run.until("nothing is wrong", () -> run.complaints().isEmpty());
+
+    assertThat(targetPorts(run, 443)).containsExactly(6443);
+    assertThat(targetPorts(run, 6443)).containsExactly(6443);
+  }
+
   private static List<String> parameters(ProviderRun run) {
     return run.clusterParts().values().stream().map(PartState::parameters).toList();
   }

@@ -139,7 +139,7 @@ class AwsLimitsTest {
         "{loadBalancerType: nlb, additionalListeners: [{port: 1, healthCheck: {port: web}}]} | additionalListeners[1].healthCheck.port"
       })
   void aListenerThatCannotBeMadeIsRefused(String balancer, String error) {
-    assertThat(refusals(with("AWSCluster", "spec.controlPlaneLoadBalancer", balancer)))
+    assertThat(refusals(with(withEndpoint(), "spec.controlPlaneLoadBalancer", balancer)))
         .singleElement()
         .asString()
         .startsWith("spec.controlPlaneLoadBalancer." + error);
@@ -156,7 +156,7 @@ class AwsLimitsTest {
         "{name: b, ingressRules: [{description: a, protocol: tcp, fromPort: 1, toPort: 1, sourceSecurityGroupRoles: [bastion]}]} | ingressRules[]"
       })
   void aSecondLoadBalancerHasTheLimitsOfTheFirst(String balancer, String error) {
-    assertThat(refusals(with("AWSCluster", SECOND, balancer)))
+    assertThat(refusals(with(withEndpoint(), SECOND, balancer)))
         .singleElement()
         .asString()
         .startsWith(SECOND + "." + error);
@@ -196,5 +196,9 @@ class AwsLimitsTest {
     } catch (AdmissionRefused refused) {
       return refused.errors().stream().map(FieldError::answer).toList();
     }
+  }
+
+  private static ObjectNode withEndpoint() {
+    return with("AWSCluster", "spec.controlPlaneEndpoint", "{host: api.example, port: 6443}");
   }
 }

@@ -101,4 +101,48 @@ class AwsSubnetRulesTest {
         "status",
         "{ready: true, conditions: [{type: InternetGatewayReady, status: 'True', lastTransitionTime: '2026-01-01T00:00:00Z'}]}");
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "vpc.internetGatewayId",
+    "vpc.ipv6.egressOnlyInternetGatewayId",
+    "subnets[open].resourceID",
+    "subnets[open].routeTableId",
+    "subnets[open].natGatewayId"
+  })
+  void aNewIdentifierInTheProvidersVpcGetsAWarning(String field) {
+    ObjectNode file = withIdentifier(field, "first");
+    assertThat(Objects.create(file.deepCopy()).warnings())
+        .singleElement()
+        .asString()
+        .contains(field, "first");
+
+    file = with(file, "spec.network.vpc.id", "vpc-1");
+    assertThat(Objects.create(file.deepCopy()).warnings()).as("existing or moved").isEmpty();
+
+    ObjectNode stored =
+        with(
+            Objects.create(file.deepCopy()).object(),
+            "status.conditions",
+            "[{type: InternetGatewayReady}]");
+    assertThat(Objects.update(stored, file).warnings()).isEmpty();
+    assertThat(
+            Objects.update(
+                    stored, with(withIdentifier(field, "second"), "spec.network.vpc.id", "vpc-1"))
+                .warnings())
+        .singleElement()
+        .asString()
+        .contains(field, "second");
+  }
+
+  private static ObjectNode withIdentifier(String field, String value) {
+    return field.startsWith("vpc")
+        ? with("AWSCluster", "spec.network." + field, value)
+        : with(
+            "AWSCluster",
+            "spec.network.subnets",
+            "["
+                + OPEN.replace(
+                    "}", ", %s: %s}]".formatted(field.replaceFirst(".*\\.", ""), value)));
+  }
 }

@@ -129,10 +129,14 @@ class EksRulesTest {
         .singleElement()
         .asString()
         .contains(path, "EKS chooses the address");
-    assertThat(
-            Objects.create(Objects.with(PLANE, path, "{host: 'https://a.example', port: 443}"))
-                .warnings())
-        .isEmpty();
+    ObjectNode file = with(PLANE, path, "{host: 'https://a.example', port: 443}");
+    assertThat(create(file.deepCopy()).warnings()).hasSize(1);
+
+    ObjectNode moved = with(file, "spec.network.vpc", "{id: vpc-1, cidrBlock: 10.0.0.0/16}");
+    assertThat(create(moved.deepCopy()).warnings()).isEmpty();
+    ObjectNode stored = create(moved.deepCopy()).object();
+    assertThat(Objects.update(stored, moved.deepCopy()).warnings()).isEmpty();
+    assertThat(Objects.update(stored, with(moved, path + ".port", "8443")).warnings()).hasSize(1);
   }
 
   @ParameterizedTest

@@ -57,6 +57,12 @@ public final class AwsClusterController extends InfraClusterController<AWSCluste
   protected Optional<Refusal> refusal(AWSCluster object, Parts parts, ClusterSnapshot snapshot) {
     return Unsupported.in(object, parts)
         .or(() -> Unsupported.sameBalancerName(object, snapshot.cluster(), parts))
+        .or(
+            () ->
+                snapshot
+                    .view(ClusterDesired.class)
+                    .map(ServerPort::ofEndpoint)
+                    .flatMap(port -> Unsupported.listenerAtApiPort(object, port)))
         .or(() -> PrincipalUsage.refusal(object, snapshot));
   }
 

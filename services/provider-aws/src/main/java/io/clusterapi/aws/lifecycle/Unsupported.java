@@ -113,6 +113,20 @@ final class Unsupported {
         : Optional.empty();
   }
 
+  /** Admission does not see the Cluster's {@code apiServerPort}. */
+  static Optional<Refusal> listenerAtApiPort(AWSCluster object, int apiPort) {
+    int port = LoadBalancerType.port(object, apiPort);
+    return Balancer.of(object).stream()
+        .filter(which -> which.listeners(object).stream().anyMatch(one -> one.port == port))
+        .findFirst()
+        .flatMap(
+            which ->
+                refuse(
+                    AwsConditions.LOAD_BALANCER,
+                    "%s.additionalListeners[%d].port: the Kubernetes API has this port: choose another"
+                        .formatted(which.field(), port)));
+  }
+
   /** Only AWS knows how many zones the region has. */
   private static Optional<Refusal> tooSmall(AWSCluster cluster, Parts parts) {
     return parts.ready(PartKinds.KEY_ZONES).isPresent()

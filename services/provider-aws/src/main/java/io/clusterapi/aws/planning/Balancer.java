@@ -77,7 +77,7 @@ public enum Balancer {
   }
 
   /** The declared ports beside the API's. */
-  List<AdditionalListener> listeners(AWSCluster cluster) {
+  public List<AdditionalListener> listeners(AWSCluster cluster) {
     return Objects.requireNonNullElse(declared(cluster).additionalListeners, List.of());
   }
 

@@ -15,7 +15,6 @@ final class AWSBalancerPlacementRules {
   private static final int MOST_LISTENERS = 49;
 
   private static final int MOST_SUBNETS = 20;
-  private static final int API_PORT = 6443;
 
   private final String balancer;
   private final String listenersField;
@@ -64,7 +63,8 @@ final class AWSBalancerPlacementRules {
     int port = listener.path("port").asInt();
     String field = listenersField + "[" + port + "].";
     int endpoint = found.at("controlPlaneEndpoint.port").asInt();
-    if (port == (endpoint == 0 ? API_PORT : endpoint)) {
+    // Without an endpoint, the Cluster has the port, and only the provider can compare.
+    if (endpoint != 0 && port == endpoint) {
       found.add(
           field + "port",
           listener.path("port"),

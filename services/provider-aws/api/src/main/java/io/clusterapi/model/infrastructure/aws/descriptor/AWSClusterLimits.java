@@ -37,6 +37,9 @@ public final class AWSClusterLimits {
     boolean made = existing.filter(AWSSubnetRules::hasMadeVpc).isPresent();
     UnsupportedValue.refuseNew(
         object, existing, "spec", one -> find(one.path("spec"), eks, made), problems);
+    if (made || Trees.text(object, "spec." + VPC + "id").isEmpty()) {
+      ChosenValues.warnOfIdentifiers(object, existing, problems);
+    }
     if (made) {
       AWSSubnetRules.checkUpdate(object.path("spec"), existing.get().path("spec"), problems);
       keepVpc(object, existing.get(), eks, problems);

@@ -46,6 +46,7 @@ final class AWSManagedControlPlaneRules implements Rules {
   @Override
   public void validate(ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
     AWSManagedControlPlaneSpecRules.check(object.path("spec"), "spec", problems);
+    ChosenValues.warnOfEndpoint(object, existing, "spec", problems);
     AWSClusterLimits.check(object, existing, true, problems);
     if (!Trees.text(object, "spec.secondaryCidrBlock").isEmpty()
         && !Trees.at(object, "spec.vpcCni.disable").asBoolean()) {

@@ -70,13 +70,6 @@ final class AWSManagedControlPlaneSpecRules {
         .anyMatch(resource -> !resource.asText().equals("secrets"))) {
       problems.forbidden(path + ".encryptionConfig.resources", "EKS encrypts only secrets");
     }
-    // The provider writes the host with its scheme.
-    String host = Trees.text(spec, "controlPlaneEndpoint.host");
-    if (!host.isEmpty() && !host.startsWith("https://")) {
-      problems.warn(
-          path
-              + ".controlPlaneEndpoint: EKS chooses the address, which replaces this one: leave it out");
-    }
     checkEndpoint(spec.path("endpointAccess"), path + ".endpointAccess", problems);
     EksMemberRules.checkPolicies(
         spec.path("roleAdditionalPolicies"), path + ".roleAdditionalPolicies", problems);

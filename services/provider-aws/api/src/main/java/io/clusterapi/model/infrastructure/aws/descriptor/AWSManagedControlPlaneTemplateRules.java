@@ -19,6 +19,7 @@ final class AWSManagedControlPlaneTemplateRules implements Rules {
   @Override
   public void validate(ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
     AWSManagedControlPlaneSpecRules.check(Trees.at(object, SPEC), SPEC, problems);
+    ChosenValues.warnOfEndpoint(object, existing, SPEC, problems);
     AWSClusterLimits.checkTemplate(object, existing, problems);
     TemplateRules.metadata(object, problems);
     TemplateRules.immutable(object, existing, SPEC, problems);
