@@ -10,6 +10,7 @@ import io.clusterapi.provider.check.CloudCheck;
 import io.clusterapi.provider.contract.CheckContract;
 import io.clusterapi.provider.contract.Surroundings;
 import io.smallrye.mutiny.Uni;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,8 @@ class AwsCheckTest extends CheckContract<AwsFixture> {
 
   @Override
   protected CloudCheck cloudCheck(Surroundings around) {
+    // An earlier check has closed its clients.
+    fixture.close();
     return of(fixture, around);
   }
 
@@ -134,5 +137,57 @@ servicequotas:GetServiceQuota | quota
   void aQuestionWithoutItsRightIsNotChecked(String right, String subject) {
     withheld.add(right);
     assertUnknown(check(), subject, "Not checked", right, "--features check");
+  }
+
+  @Test
+  void theSubnetOfAControlPlaneMustFitEachOfItsFailureDomains() {
+    UsersNetwork network = network();
+    String first = network.subnet('a');
+    AWSCluster cluster = network.cluster(first, network.subnet('b'), network.subnet('c'));
+    String field = "AWSMachineTemplate spec.template.spec.subnet.";
+    String others = "eu-central-1b, eu-central-1c";
+
+    assertFailed(
+        checkSuccessor(List.of(cluster, AwsFiles.templateIn(first))), field + "id", others);
+    assertFailed(
+        checkSuccessor(List.of(cluster, AwsFiles.templateInZone("*-1a"))).stream()
+            .filter(one -> one.subject().equals(Subjects.PLACEMENT))
+            .toList(),
+        field + "filters",
+        others);
+    assertThat(checkSuccessor(List.of(cluster, AwsFiles.templateInZone("eu-*"))))
+        .noneMatch(one -> one.subject().equals(Subjects.PLACEMENT));
+
+    cluster.getSpec().controlPlaneLoadBalancer.subnets = List.of(first);
+    assertThat(checkSuccessor(List.of(cluster, AwsFiles.templateIn(first))))
+        .as("only the load balancer's zone takes API servers")
+        .isEmpty();
+  }
+
+  @Test
+  void theSubnetOfWorkersMustFitOnlyADeclaredFailureDomain() {
+    UsersNetwork network = network();
+    String first = network.subnet('a');
+    AWSCluster cluster = network.cluster(first, network.subnet('b'));
+    withheld.add("ec2:DescribeDhcpOptions");
+    assertThat(check(List.of(cluster, AwsFiles.templateIn(first)))).isEmpty();
+
+    domains.add("eu-central-1b");
+    assertFailed(
+        check(List.of(cluster, AwsFiles.templateIn(first))),
+        "AWSMachineTemplate spec.template.spec.subnet.id",
+        "eu-central-1b");
+  }
+
+  @Test
+  void anAdditionalListenerIsComparedWithTheClustersPort() {
+    String listener = "controlPlaneLoadBalancer: {additionalListeners: [{port: %d}]}";
+    assertThat(check("AWSCluster", listener.formatted(443)))
+        .anyMatch(one -> one.found().contains("Kubernetes API has this port"));
+    assertThat(check("AWSCluster", listener.formatted(6443))).isEmpty();
+  }
+
+  private UsersNetwork network() {
+    return new UsersNetwork(fixture.clients(cloud.simulator()).ec2(AwsFixture.ACCOUNT));
   }
 }

@@ -13,6 +13,13 @@ import java.util.Map;
 final class AwsFiles {
   private AwsFiles() {}
 
+  static AWSMachineTemplate templateIn(String subnet) {
+    AWSMachineTemplate template = AwsFixture.template();
+    template.getSpec().template.spec.subnet = new AWSResourceReference();
+    template.getSpec().template.spec.subnet.id = subnet;
+    return template;
+  }
+
   static AWSMachineTemplate templateInZone(String zone) {
     AWSMachineTemplate template = AwsFixture.template();
     template.getSpec().template.spec.subnet =

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSMachine;
 import io.clusterapi.model.infrastructure.aws.AWSMachineTemplate;
-import io.clusterapi.model.infrastructure.aws.AWSResourceReference;
 import io.clusterapi.model.infrastructure.aws.NetworkSpec;
 import io.clusterapi.model.infrastructure.aws.NetworkSpec.SubnetSpec;
 import io.clusterapi.provider.contract.OnSimulator;
@@ -13,6 +12,7 @@ import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.lifecycle.HostPlacement;
 import io.clusterapi.provider.lifecycle.Marks;
 import io.clusterapi.provider.part.PartState;
+import io.clusterapi.simulator.cloud.Fault;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The subnets of an existing network, and the hosts in them. */
 @Tag("ci")
@@ -45,7 +47,8 @@ class AwsPlacementTest extends OnSimulator<AwsFixture> {
     String unlisted = network.subnet('a');
     ProviderRun run =
         provisioned(
-            network.cluster(network.subnet('a'), network.subnet('b')), templateIn(unlisted));
+            network.cluster(network.subnet('a'), network.subnet('b')),
+            AwsFiles.templateIn(unlisted));
 
     assertThat(start(run, "near", A)).isEqualTo(unlisted);
     run.provision("far", false, B);
@@ -63,7 +66,8 @@ class AwsPlacementTest extends OnSimulator<AwsFixture> {
   @Test
   void aStoredHostInTheWrongZoneIsNotTouchedAndGetsAWarning() {
     String subnet = network.subnet('a');
-    ProviderRun run = provisioned(network.cluster(subnet, network.subnet('b')), templateIn(subnet));
+    ProviderRun run =
+        provisioned(network.cluster(subnet, network.subnet('b')), AwsFiles.templateIn(subnet));
     start(run, "old", "");
     PartState before = run.machineParts("old").get("instance");
 
@@ -194,6 +198,61 @@ class AwsPlacementTest extends OnSimulator<AwsFixture> {
     untilSaid(run, "load balancer", C);
   }
 
+  @Test
+  void aDeletionFindsTheMisplacedHostOfALostCall() {
+    String subnet = network.subnet('a');
+    ProviderRun run =
+        provisioned(network.cluster(subnet, network.subnet('b')), AwsFiles.templateIn(subnet));
+    faults(fault("ec2:RunInstances", Fault.Kind.FAIL_AFTER, 1, 0), denied("ec2:DescribeInstances"));
+    run.provision("old", false, "");
+    run.until("the call is lost", () -> made("instance") == 1);
+    run.edit(
+        run.object(AWSMachine.class, "old"), next -> Marks.annotate(next, Marks.FAILURE_DOMAIN, B));
+    run.restart();
+    run.during(Duration.ofSeconds(5));
+    assertThat(run.machineParts("old").get("instance").id()).isNull();
+
+    run.deprovision("old");
+    run.tick();
+    faults();
+    run.until("it is gone", () -> run.machines().isEmpty());
+
+    assertThat(made("instance")).isOne();
+    assertThat(count("instance")).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "shop.example lab.example, true, shop.example",
+    "eu-central-1.compute.internal, true,",
+    "shop.example, false,"
+  })
+  void aMachineHasItsNameInTheDhcpDomain(String declared, boolean allowed, String added) {
+    network.nameDomain(declared);
+    ProviderRun run = run(network.cluster(network.subnet('a')), AwsFixture.template());
+    if (!allowed) {
+      faults(denied("ec2:DescribeDhcpOptions"));
+    }
+    run.until("the cluster is provisioned", () -> run.cluster().getProvisioned());
+    start(run, "w-0", A);
+
+    String own = fixture.instance(run, "w-0").privateDnsName();
+    assertThat(run.object(AWSMachine.class, "w-0").getStatus().addresses)
+        .filteredOn(one -> one.type.equals("InternalDNS"))
+        .map(one -> one.address)
+        .isEqualTo(
+            added == null
+                ? List.of(own)
+                : List.of(own, own.replace("eu-central-1.compute.internal", added)));
+    assertThat(run.complaints()).isEmpty();
+    assertThat(cloud.simulator().faults().calls()).containsEntry("ec2:DescribeDhcpOptions", 1);
+  }
+
+  private static Fault denied(String action) {
+    return new Fault(
+        action, Fault.Kind.ERROR, null, 0, null, 0, 403, "UnauthorizedOperation", null, null);
+  }
+
   private List<String> twoSubnets(char zone) {
     return Stream.of(network.subnet(zone), network.subnet(zone)).sorted().toList();
   }
@@ -220,12 +279,5 @@ class AwsPlacementTest extends OnSimulator<AwsFixture> {
 
   private static AWSCluster stored(ProviderRun run) {
     return run.object(AWSCluster.class, AwsFixture.NAME);
-  }
-
-  private static AWSMachineTemplate templateIn(String subnet) {
-    AWSMachineTemplate template = AwsFixture.template();
-    template.getSpec().template.spec.subnet = new AWSResourceReference();
-    template.getSpec().template.spec.subnet.id = subnet;
-    return template;
   }
 }

@@ -28,6 +28,16 @@ final class UsersNetwork {
         .subnetId();
   }
 
+  void nameDomain(String names) {
+    String options =
+        ec2.createDhcpOptions(
+                r -> r.dhcpConfigurations(one -> one.key("domain-name").values(names)))
+            .join()
+            .dhcpOptions()
+            .dhcpOptionsId();
+    ec2.associateDhcpOptions(r -> r.vpcId(vpc).dhcpOptionsId(options)).join();
+  }
+
   void tag(String subnet, String key, String value) {
     ec2.createTags(r -> r.resources(subnet).tags(tag -> tag.key(key).value(value))).join();
   }

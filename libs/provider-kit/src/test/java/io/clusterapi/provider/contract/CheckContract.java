@@ -96,7 +96,27 @@ public abstract class CheckContract<F extends ProviderFixture> extends OnSimulat
   /** The findings that have not passed. A machine template gets two machines, and a pool three. */
   protected final List<Finding> check(List<HasMetadata> declared) {
 
-    CheckRequest request = request(declared, domains);
+    return check(request(declared, domains));
+  }
+
+  /** The check that precedes the deletion of a control-plane Machine. It needs no quota. */
+  protected final List<Finding> checkSuccessor(List<HasMetadata> declared) {
+    CheckRequest request = request(declared, List.of());
+    MachineGroup like = request.groups().get(0);
+    MachineGroup plane =
+        new MachineGroup(
+            "KubeadmControlPlane",
+            "demo",
+            true,
+            like.infrastructureKind(),
+            like.infrastructureName(),
+            like.version(),
+            List.of(),
+            0);
+    return check(new CheckRequest(request.cluster(), List.of(plane), request.objects()));
+  }
+
+  private List<Finding> check(CheckRequest request) {
     Faults faults = cloud.simulator().faults();
     Map<String, Integer> before = faults.calls();
     faults.enforce(shippedPolicy(request));

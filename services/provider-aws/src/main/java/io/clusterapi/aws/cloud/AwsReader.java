@@ -1,5 +1,6 @@
 package io.clusterapi.aws.cloud;
 
+import io.clusterapi.aws.cloud.balancer.BalancerSubnetDriver;
 import io.clusterapi.aws.cloud.balancer.FreeNameDriver;
 import io.clusterapi.aws.cloud.client.AwsCalls;
 import io.clusterapi.aws.cloud.client.AwsClients;
@@ -7,6 +8,7 @@ import io.clusterapi.aws.cloud.eks.EksNameDriver;
 import io.clusterapi.aws.cloud.eks.EksNamesakes;
 import io.clusterapi.aws.cloud.eks.RoleDriver;
 import io.clusterapi.aws.cloud.instance.ImageDriver;
+import io.clusterapi.aws.cloud.instance.InstanceSearch;
 import io.clusterapi.aws.cloud.network.VpcDriver;
 import io.clusterapi.aws.cloud.network.ZonesDriver;
 import io.clusterapi.aws.planning.AwsCheck;
@@ -48,6 +50,7 @@ public final class AwsReader implements CloudReader {
         new EksNameDriver(calls, namesakes),
         new ZonesDriver(calls),
         new VpcDriver(calls),
+        new BalancerSubnetDriver(calls),
         new RoleDriver(calls),
         new ImageDriver(calls));
   }
@@ -105,6 +108,9 @@ public final class AwsReader implements CloudReader {
                       .filter(one -> zones.type().equals(one.instanceTypeAsString()))
                       .map(one -> one.location())
                       .collect(Collectors.toCollection(TreeSet::new)));
+    }
+    if (query instanceof AwsCheck.ZonesOfSubnets subnets) {
+      return new InstanceSearch(calls).zones(account, subnets);
     }
     if (query instanceof AwsCheck.HasProfile profile) {
       return LimitedCalls.absentIfUnknown(

@@ -2,6 +2,7 @@ package io.clusterapi.aws.lifecycle;
 
 import io.clusterapi.aws.planning.AwsNames;
 import io.clusterapi.aws.planning.EksNetwork;
+import io.clusterapi.aws.planning.ExistingNetwork;
 import io.clusterapi.aws.planning.MachineParts;
 import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.events.MachineDesired;
@@ -29,6 +30,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Starts and terminates the instance of a machine. */
 public final class AwsMachineController
@@ -117,7 +119,9 @@ public final class AwsMachineController
     AWSMachineStatus status = status(object);
     V1Beta1Conditions conditions = conditions(status, snapshot.now());
     Optional<PartState> instance = plan.parts().part(PartKinds.KEY_INSTANCE);
-    instance.filter(part -> part.id() != null).ifPresent(part -> observations(object, part));
+    instance
+        .filter(part -> part.id() != null)
+        .ifPresent(part -> observations(object, part, context.clusterParts()));
     instance(object, conditions, plan, instance);
     if (instance.filter(part -> part.phase() == PartPhase.INTENDED).isPresent()) {
       new MachineParts(object, context, plan.parts())
@@ -145,7 +149,7 @@ public final class AwsMachineController
         conditions.reportBoot(plan.parts()).summarize(AwsConditions.OF_MACHINES).list();
   }
 
-  private static void observations(AWSMachine object, PartState instance) {
+  private static void observations(AWSMachine object, PartState instance, Parts cluster) {
     AWSMachineStatus status = object.getStatus();
     object.getSpec().instanceID = instance.id();
     String zone = instance.attribute("zone");
@@ -156,25 +160,41 @@ public final class AwsMachineController
     status.instanceState = state.isEmpty() ? "pending" : state;
     status.interruptible = instance.attribute("lifecycle").equals("spot") ? true : null;
     if (instance.ready()) {
-      status.addresses = addresses(instance);
+      status.addresses = addresses(instance, cluster);
       status.ready = true;
       status.failureReason = null;
       status.failureMessage = null;
     }
   }
 
-  static List<MachineAddress> addresses(PartState instance) {
+  static List<MachineAddress> addresses(PartState instance, Parts cluster) {
     List<MachineAddress> addresses = new ArrayList<>();
     address(addresses, "InternalDNS", instance.attribute("privateDns"));
+    address(addresses, "InternalDNS", nameInDomain(instance, cluster));
     address(addresses, "InternalIP", instance.attribute("privateIp"));
     address(addresses, "InternalIP", instance.attribute("ipv6"));
+    Stream.of(instance.attribute("allIpv6").split(","))
+        .forEach(one -> address(addresses, "InternalIP", one));
     address(addresses, "ExternalDNS", instance.attribute("publicDns"));
     address(addresses, "ExternalIP", instance.attribute("publicIp"));
     return addresses;
   }
 
+  /** The name in the domain of the VPC's DHCP options; empty without a domain. */
+  private static String nameInDomain(PartState instance, Parts cluster) {
+    String host = instance.attribute("privateDns").replaceFirst("\\..*", "");
+    return cluster
+        .part(PartKinds.KEY_VPC)
+        .map(vpc -> vpc.attribute(ExistingNetwork.DOMAIN))
+        .filter(domain -> !domain.isEmpty() && !host.isEmpty())
+        .map(domain -> host + "." + domain)
+        .orElse("");
+  }
+
   private static void address(List<MachineAddress> addresses, String type, String value) {
-    if (!value.isEmpty()) {
+    if (!value.isEmpty()
+        && addresses.stream()
+            .noneMatch(one -> one.type.equals(type) && one.address.equals(value))) {
       MachineAddress address = new MachineAddress();
       address.type = type;
       address.address = value;

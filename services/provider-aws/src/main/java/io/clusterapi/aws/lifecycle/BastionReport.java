@@ -34,7 +34,7 @@ final class BastionReport {
     bastion.privateIp = given(part, "privateIp");
     bastion.publicIp = given(part, "publicIp");
     bastion.ipv6Address = given(part, "ipv6");
-    bastion.addresses = AwsMachineController.addresses(part);
+    bastion.addresses = AwsMachineController.addresses(part, parts);
     bastion.securityGroupIds =
         part.inputs().entrySet().stream()
             .filter(input -> input.getKey().startsWith(PartKinds.group("")))

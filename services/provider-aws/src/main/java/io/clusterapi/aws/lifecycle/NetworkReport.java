@@ -282,24 +282,11 @@ final class NetworkReport {
   void writeFailureDomains(AWSClusterStatus status) {
     List<String> served = Balancer.PRIMARY.zones(parts);
     Map<String, AWSClusterStatus.FailureDomainSpec> domains = new LinkedHashMap<>();
-    for (String zone : machineZones()) {
+    for (String zone : ExistingNetwork.zonesForHosts(object, parts)) {
       AWSClusterStatus.FailureDomainSpec domain = new AWSClusterStatus.FailureDomainSpec();
       domain.controlPlane = served.contains(zone);
       domains.put(zone, domain);
     }
     status.failureDomains = domains;
-  }
-
-  private List<PartState> subnets(boolean isPublic) {
-    return ExistingNetwork.subnetsForHosts(object, parts)
-        .filter(subnet -> subnet.key().startsWith(PartKinds.subnet(isPublic, "")))
-        .toList();
-  }
-
-  /** The zones of the private subnets; of the public ones if there are no private ones. */
-  private List<String> machineZones() {
-    List<PartState> hidden = subnets(false);
-    return (hidden.isEmpty() ? subnets(true) : hidden)
-        .stream().map(subnet -> subnet.attribute("zone")).distinct().sorted().toList();
   }
 }

@@ -3,6 +3,8 @@ package io.clusterapi.aws.planning;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.ProviderPolicy;
+import io.clusterapi.model.check.Finding;
+import io.clusterapi.model.check.MachineGroup;
 import io.clusterapi.model.check.Subjects;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSMachine;
@@ -28,6 +30,9 @@ import java.util.stream.Stream;
 
 /** The questions of a check on AWS. */
 public final class AwsCheck implements CheckRules {
+  /** Without this right, a machine only lacks its name in the VPC's DHCP domain. */
+  private static final String OPTIONAL_RIGHT = "ec2:DescribeDhcpOptions";
+
   /** The caller's ARN. */
   public record Caller() implements Query<String> {}
 
@@ -43,6 +48,10 @@ public final class AwsCheck implements CheckRules {
 
   /** The zones that offer an instance type. */
   public record ZonesOfType(String type) implements Query<Set<String>> {}
+
+  /** The zones of the subnets that a machine names or filters. An empty VPC means any. */
+  public record ZonesOfSubnets(String vpc, List<Params.Filter> filters, boolean named)
+      implements Query<Set<String>> {}
 
   public record HasProfile(String name) implements Query<Boolean> {}
 
@@ -71,6 +80,7 @@ public final class AwsCheck implements CheckRules {
         needed.apply(feature -> ownNetwork || !feature.equals("network")).stream()
             .filter(right -> right.resource().equals("*") && right.condition().isEmpty())
             .map(ProviderPolicy.Right::action)
+            .filter(action -> !action.equals(OPTIONAL_RIGHT))
             .distinct()
             .sorted()
             .toList();
@@ -127,6 +137,14 @@ public final class AwsCheck implements CheckRules {
                       "Name a VPC of this account and region, or leave the field out"),
                   "the VPC " + Sketch.read(spec, Params.ExistingVpc.class).id(),
                   true);
+          case PartKinds.BALANCER_SUBNET ->
+              new Lookup(
+                  site.question(
+                      Subjects.NETWORK,
+                      Balancer.ofPart(spec.key()).field() + ".subnets",
+                      "Name subnets of the cluster's VPC"),
+                  "the subnet " + Sketch.read(spec, Params.BalancerSubnet.class).id(),
+                  false);
           case EksKinds.ROLE ->
               new Lookup(
                   site.question(Subjects.ROLE, "spec.roleName", "Create the role"),
@@ -169,12 +187,22 @@ public final class AwsCheck implements CheckRules {
 
   @Override
   public List<String> controlPlaneDomains(Sketch cluster, ClusterSnapshot snapshot) {
-    return cluster
-        .parts()
-        .ofKind(PartKinds.SUBNET)
-        .filter(part -> part.key().startsWith(PartKinds.subnet(false, "")))
-        .map(part -> part.attribute("zone"))
-        .distinct()
+    return controlPlaneZones(cluster);
+  }
+
+  private static List<String> controlPlaneZones(Sketch cluster) {
+    AWSCluster object = network(cluster.site());
+    // Another program manages a cluster without parts, and writes its failure domains.
+    if (cluster.wanted().isEmpty()) {
+      return Mapper.toTree(cluster.site().object())
+          .at("/status/failureDomains")
+          .propertyStream()
+          .filter(domain -> domain.getValue().path("controlPlane").asBoolean())
+          .map(Map.Entry::getKey)
+          .toList();
+    }
+    return ExistingNetwork.zonesForHosts(object, cluster.parts()).stream()
+        .filter(Balancer.PRIMARY.zones(cluster.parts())::contains)
         .toList();
   }
 
@@ -231,10 +259,60 @@ public final class AwsCheck implements CheckRules {
         }
       }
     }
+    machines.forEach(sketch -> placement(sketch.site(), cluster).ifPresent(probes::add));
     machines.forEach(sketch -> probes.addAll(profiles(sketch)));
     machines.forEach(sketch -> probes.addAll(mixedTypes(sketch)));
     probes.addAll(AwsQuotas.probes(cluster, machines));
     return probes;
+  }
+
+  /** The next Machine of a control plane may get any of its failure domains, so all must fit. */
+  private static Optional<Probe<?>> placement(Site site, Sketch cluster) {
+    if (!(site.object() instanceof AWSMachine machine) || machine.getSpec().subnet == null) {
+      return Optional.empty();
+    }
+    var subnet = machine.getSpec().subnet;
+    boolean named = isGiven(subnet.id);
+    MachineGroup group = site.group().orElseThrow();
+    List<String> domains =
+        new ArrayList<>(group.controlPlane() ? controlPlaneZones(cluster) : group.failureDomains());
+    // Filters may match a subnet that the provider has yet to make.
+    cluster
+        .parts()
+        .ofKind(PartKinds.SUBNET)
+        .filter(part -> !named && part.id().startsWith(Sketch.ASSUMED))
+        .forEach(part -> domains.remove(part.attribute("zone")));
+    if (domains.isEmpty() || !(named || MachineParts.filtered(subnet))) {
+      return Optional.empty();
+    }
+    ZonesOfSubnets query =
+        new ZonesOfSubnets(
+            cluster
+                .parts()
+                .id(PartKinds.KEY_VPC)
+                .filter(id -> !id.startsWith(Sketch.ASSUMED))
+                .orElse(""),
+            named
+                ? List.of(new Params.Filter("subnet-id", List.of(subnet.id)))
+                : MachineParts.filters(subnet),
+            named);
+    Question question =
+        site.question(
+            Subjects.PLACEMENT,
+            named ? "spec.subnet.id" : "spec.subnet.filters",
+            "Use a new template without subnet, or with filters that match a subnet in each failure domain");
+    return Optional.of(
+        Probe.of(question, site.account(), query, zones -> fit(question, domains, zones)));
+  }
+
+  private static Finding fit(Question question, List<String> domains, Set<String> zones) {
+    List<String> lacking = domains.stream().filter(zone -> !zones.contains(zone)).toList();
+    String found = zones.isEmpty() ? "no subnet" : "subnets only in " + String.join(", ", zones);
+    return lacking.isEmpty()
+        ? question.passed("Found a subnet in " + String.join(", ", domains))
+        : question.failed(
+            "A Machine in %s would get no host: the field matches %s"
+                .formatted(String.join(", ", lacking), found));
   }
 
   /** A profile is given by its name or by its ARN. */

@@ -25,6 +25,9 @@ import java.util.stream.Stream;
  * gateways or tags.
  */
 public final class ExistingNetwork {
+  /** The attribute of the VPC's part with the domain of its DHCP options. */
+  public static final String DOMAIN = "domain";
+
   /** The beginning of the key of the lookup for subnets that the user has added to the list. */
   public static final String ADDED = "added-subnets-";
 
@@ -113,6 +116,21 @@ public final class ExistingNetwork {
     return known
         .ofKind(PartKinds.SUBNET)
         .filter(part -> part.id() != null && (!part.adopted() || offered.test(part.id())));
+  }
+
+  /** The zones of the private subnets; of the public subnets if there are no private ones. */
+  public static List<String> zonesForHosts(AWSCluster object, Parts known) {
+    List<String> hidden = zonesForHosts(object, known, false);
+    return hidden.isEmpty() ? zonesForHosts(object, known, true) : hidden;
+  }
+
+  private static List<String> zonesForHosts(AWSCluster object, Parts known, boolean isPublic) {
+    return subnetsForHosts(object, known)
+        .filter(subnet -> subnet.key().startsWith(PartKinds.subnet(isPublic, "")))
+        .map(subnet -> subnet.attribute("zone"))
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   /** Tests whether a subnet is listed, and is not for Pods. Without a list, all subnets stay. */

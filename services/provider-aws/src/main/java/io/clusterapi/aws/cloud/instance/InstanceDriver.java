@@ -26,6 +26,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import software.amazon.awssdk.services.ec2.model.Filter;
 import software.amazon.awssdk.services.ec2.model.GroupIdentifier;
@@ -38,6 +39,9 @@ import software.amazon.awssdk.services.ec2.model.RunInstancesRequest;
  * starts no second one. Upstream sends no token and can start two instances for one machine.
  */
 public final class InstanceDriver extends Ec2Driver {
+  /** A network plug-in may add an address for each Pod. */
+  private static final int MOST_IPV6 = 16;
+
   private static final List<String> ALIVE = List.of("pending", "running", "stopping", "stopped");
 
   private final InstanceUserData userDataSource;
@@ -334,6 +338,7 @@ public final class InstanceDriver extends Ec2Driver {
     put(attributes, "zone", instance.placement() == null ? null : zone(instance));
     put(attributes, "privateIp", instance.privateIpAddress());
     put(attributes, "ipv6", ipv6(instance));
+    put(attributes, "allIpv6", allIpv6(instance));
     put(attributes, "privateDns", instance.privateDnsName());
     put(attributes, "publicIp", instance.publicIpAddress());
     put(attributes, "publicDns", instance.publicDnsName());
@@ -350,6 +355,17 @@ public final class InstanceDriver extends Ec2Driver {
             .map(address -> address.ipv6Address())
             .findFirst()
             .orElse(null);
+  }
+
+  /** The addresses of all interfaces but the link-local ones, in a stable order. */
+  private static String allIpv6(Instance instance) {
+    return instance.networkInterfaces().stream()
+        .flatMap(one -> one.ipv6Addresses().stream())
+        .map(address -> address.ipv6Address())
+        .filter(address -> address != null && !address.startsWith("fe80:"))
+        .sorted()
+        .limit(MOST_IPV6)
+        .collect(Collectors.joining(","));
   }
 
   private static Stream<InstanceNetworkInterface> firstInterface(Instance instance) {

@@ -3,6 +3,7 @@ package io.clusterapi.aws.cloud.instance;
 import io.clusterapi.aws.cloud.client.AwsCalls;
 import io.clusterapi.aws.cloud.client.AwsFailures;
 import io.clusterapi.aws.cloud.driver.PublicSubnets;
+import io.clusterapi.aws.planning.AwsCheck;
 import io.clusterapi.aws.planning.Params;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
@@ -13,17 +14,20 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import software.amazon.awssdk.services.ec2.model.Filter;
 import software.amazon.awssdk.services.ec2.model.SecurityGroup;
 import software.amazon.awssdk.services.ec2.model.Subnet;
 
 /** Finds the subnet and the security groups that a machine declares by filters. */
-final class InstanceSearch {
+public final class InstanceSearch {
   private static final String ZONE = "availability-zone";
 
   private final AwsCalls calls;
 
-  InstanceSearch(AwsCalls calls) {
+  public InstanceSearch(AwsCalls calls) {
     this.calls = calls;
   }
 
@@ -65,13 +69,8 @@ final class InstanceSearch {
             .filter(name -> name.matches("[a-z0-9-]+"));
     List<Params.Filter> others =
         search.subnet().subList(0, search.subnet().size() - (zone.isPresent() ? 1 : 0));
-    return calls
-        .ec2(
-            account,
-            AwsCalls.READ,
-            "DescribeSubnets by spec.subnet",
-            ec2 -> ec2.describeSubnets(r -> r.filters(filters(search.vpc(), others))))
-        .map(answer -> fitting(answer.subnets(), zone, instance))
+    return usable(account, search.vpc(), others, !instance.subnet().isEmpty())
+        .map(usable -> fitting(usable, zone, instance))
         .flatMap(
             found ->
                 found.size() > 1 && Boolean.TRUE.equals(instance.publicIp())
@@ -80,11 +79,33 @@ final class InstanceSearch {
         .map(Subnet::subnetId);
   }
 
+  public Uni<Set<String>> zones(Account account, AwsCheck.ZonesOfSubnets query) {
+    return usable(account, query.vpc(), query.filters(), query.named())
+        .map(
+            found ->
+                found.stream()
+                    .map(Subnet::availabilityZone)
+                    .collect(Collectors.toCollection(TreeSet::new)));
+  }
+
+  private Uni<List<Subnet>> usable(
+      Account account, String vpc, List<Params.Filter> wanted, boolean named) {
+    return calls
+        .ec2(
+            account,
+            AwsCalls.READ,
+            "DescribeSubnets by spec.subnet",
+            ec2 -> ec2.describeSubnets(r -> r.filters(filters(vpc, wanted))))
+        .map(
+            answer ->
+                answer.subnets().stream()
+                    .filter(one -> named || !SubnetSearchDriver.isForPods(one))
+                    .toList());
+  }
+
   private static List<Subnet> fitting(
-      List<Subnet> all, Optional<String> zone, Params.Instance instance) {
+      List<Subnet> usable, Optional<String> zone, Params.Instance instance) {
     boolean named = !instance.subnet().isEmpty();
-    List<Subnet> usable =
-        all.stream().filter(one -> named || !SubnetSearchDriver.isForPods(one)).toList();
     if (usable.isEmpty()) {
       throw named
           ? AwsFailures.exception(

@@ -17,12 +17,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import software.amazon.awssdk.services.ec2.model.Subnet;
 import software.amazon.awssdk.services.ec2.model.Tag;
 import software.amazon.awssdk.services.ec2.model.Vpc;
 
 /** Looks up an existing VPC and those of its subnets that the cluster uses. */
 final class ExistingVpc {
+  /** EC2's identifier for the absence of DHCP options. */
+  private static final String NO_OPTIONS = "default";
+
   private final AwsCalls calls;
 
   ExistingVpc(AwsCalls calls) {
@@ -66,8 +70,44 @@ final class ExistingVpc {
                                                 .orElseThrow(() -> lacksRange(id)));
                                       }
                                       attributes.put("subnets", text(subnets, open, ipv6));
-                                      return PartOutcome.ready(id, attributes);
-                                    })));
+                                      return attributes;
+                                    }))
+                    .call(
+                        attributes ->
+                            domain(attempt, vpc.map(Vpc::dhcpOptionsId).orElse(NO_OPTIONS))
+                                .invoke(
+                                    found ->
+                                        found.ifPresent(
+                                            name -> attributes.put(ExistingNetwork.DOMAIN, name)))))
+        .map(attributes -> PartOutcome.ready(id, attributes));
+  }
+
+  /** The first domain of the options. The policies of releases up to 0.5 do not allow this call. */
+  private Uni<Optional<String>> domain(PartTry attempt, String options) {
+    if (options.equals(NO_OPTIONS)) {
+      return Uni.createFrom().item(Optional.empty());
+    }
+    return calls
+        .ec2(
+            attempt.account(),
+            AwsCalls.READ,
+            "DescribeDhcpOptions " + options,
+            ec2 ->
+                ec2.describeDhcpOptions(
+                    r -> r.filters(AwsCalls.filter("dhcp-options-id", options))))
+        .map(
+            answer ->
+                answer.dhcpOptions().stream()
+                    .flatMap(set -> set.dhcpConfigurations().stream())
+                    .filter(option -> option.key().equals("domain-name"))
+                    .flatMap(option -> option.values().stream())
+                    .map(names -> names.value().strip().replaceFirst("[ ,].*", ""))
+                    .findFirst())
+        .onFailure(
+            failure ->
+                Stream.of(Category.UNAUTHORIZED, Category.NOT_FOUND, Category.INVALID)
+                    .anyMatch(lasting -> CloudException.is(failure, lasting)))
+        .recoverWithItem(Optional.empty());
   }
 
   private static String bothRanges(Subnet subnet) {
