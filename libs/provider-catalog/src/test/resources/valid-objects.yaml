@@ -459,3 +459,16 @@ data: {key: value}
 apiVersion: v1
 kind: Namespace
 metadata: {name: team-a}
+---
+apiVersion: addons.cluster.x-k8s.io/v1alpha1
+kind: HelmChartProxy
+metadata: {name: network, namespace: default}
+spec: {clusterSelector: {}, repoURL: "https://charts.example.com", chartName: network}
+---
+apiVersion: addons.cluster.x-k8s.io/v1alpha1
+kind: HelmReleaseProxy
+metadata:
+  name: network-demo
+  namespace: default
+  labels: {cluster.x-k8s.io/cluster-name: demo, helmreleaseproxy.addons.cluster.x-k8s.io/helmchartproxy-name: network}
+spec: {clusterRef: {name: demo}, repoURL: "https://charts.example.com", chartName: network}

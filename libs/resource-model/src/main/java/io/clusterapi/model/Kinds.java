@@ -9,6 +9,8 @@ import static io.clusterapi.model.KindEntry.wide;
 
 import io.clusterapi.model.addons.ClusterResourceSet;
 import io.clusterapi.model.addons.ClusterResourceSetBinding;
+import io.clusterapi.model.addons.HelmChartProxy;
+import io.clusterapi.model.addons.HelmReleaseProxy;
 import io.clusterapi.model.bootstrap.KubeadmConfig;
 import io.clusterapi.model.bootstrap.KubeadmConfigTemplate;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
@@ -40,6 +42,7 @@ import java.util.stream.Stream;
  * The tables are code, so that the start parses no schemas.
  */
 public final class Kinds {
+  private static final String READY = ".status.conditions[?(@.type==\"Ready\")]";
 
   private static final List<Kind> COMMON =
       List.of(
@@ -243,6 +246,35 @@ public final class Kinds {
               .plural("clusterresourcesetbindings")
               .specRequired()
               .columns(column("Cluster", "string", ".spec.clusterName"), AGE)
+              .build(),
+          entry(HelmChartProxy.class, Groups.ADDONS, Owner.CLUSTER)
+              .plural("helmchartproxies")
+              .shortNames("hcp")
+              .onlyVersion(Groups.V1ALPHA1)
+              .specRequired()
+              .status()
+              .columns(
+                  condition("Ready", "Ready"),
+                  column("Reason", "string", READY + ".reason"),
+                  column("Version", "string", ".status.resolvedVersion"),
+                  AGE,
+                  wide("Message", "string", READY + ".message"))
+              .build(),
+          entry(HelmReleaseProxy.class, Groups.ADDONS, Owner.CLUSTER)
+              .plural("helmreleaseproxies")
+              .shortNames("hrp")
+              .onlyVersion(Groups.V1ALPHA1)
+              .specRequired()
+              .status()
+              .columns(
+                  column("Cluster", "string", ".spec.clusterRef.name"),
+                  condition("Ready", "Ready"),
+                  column("Reason", "string", READY + ".reason"),
+                  column("Status", "string", ".status.status"),
+                  column("Revision", "integer", ".status.revision"),
+                  column("Version", "string", ".status.version"),
+                  AGE,
+                  wide("Message", "string", READY + ".message"))
               .build(),
           entry(ExtensionConfig.class, Groups.RUNTIME, Owner.CLUSTER)
               .plural("extensionconfigs")

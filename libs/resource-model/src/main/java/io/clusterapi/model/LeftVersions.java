@@ -25,8 +25,12 @@ public record LeftVersions(SortedSet<String> apiVersions) {
   /** The gateway keeps these groups: every provider needs them, or no provider has them. */
   private static final Set<String> KEPT = Set.of(Groups.CORE, Groups.CLUSTER, Groups.OPERATIONS);
 
-  /** The pools of other IPAM providers have CRDs in this version. An APIService would hide them. */
-  private static final String ALWAYS = Groups.IPAM + "/" + Groups.V1ALPHA1;
+  /**
+   * Other IPAM providers and upstream's Helm provider have CRDs here. An APIService would hide
+   * them.
+   */
+  private static final Set<String> ALWAYS =
+      Set.of(Groups.IPAM + "/" + Groups.V1ALPHA1, Groups.ADDONS + "/" + Groups.V1ALPHA1);
 
   private static volatile LeftVersions ofProcess = NONE;
 
@@ -61,7 +65,7 @@ public record LeftVersions(SortedSet<String> apiVersions) {
     return Kinds.all().stream()
         .filter(kind -> !KEPT.contains(kind.group()))
         .flatMap(kind -> kind.servedVersions().stream().map(kind::apiVersion))
-        .filter(version -> !version.equals(ALWAYS))
+        .filter(version -> !ALWAYS.contains(version))
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
@@ -76,7 +80,7 @@ public record LeftVersions(SortedSet<String> apiVersions) {
   }
 
   public boolean contains(String apiVersion) {
-    return apiVersions.contains(apiVersion) || ALWAYS.equals(apiVersion);
+    return apiVersions.contains(apiVersion) || ALWAYS.contains(apiVersion);
   }
 
   public boolean displaces(ProviderDescriptor provider) {

@@ -35,6 +35,7 @@ public final class UsedSecrets {
                   kind(Groups.BOOTSTRAP, "KubeadmConfigTemplate"),
                   kind(Groups.OPERATIONS, "SnapshotStore"),
                   kind(Groups.OPERATIONS, "CredentialRotation"),
+                  kind(Groups.ADDONS, "HelmChartProxy"),
                   kind(Groups.ADDONS, "ClusterResourceSet")),
               Kinds.all().stream().filter(kind -> providerReader(kind).isPresent()))
           .toList();
@@ -78,6 +79,12 @@ public final class UsedSecrets {
               UsedObject.secret(namespace, spec.at("/template/spec/bootstrap/dataSecretName")));
       case "SnapshotStore", "CredentialRotation" ->
           spec.findValues("secretName").stream().map(name -> UsedObject.secret(namespace, name));
+      case "HelmChartProxy" ->
+          Stream.concat(
+                  spec.path("valuesFrom").findValues("secretName").stream(),
+                  Stream.of(
+                      spec.at("/credentials/secret/name"), spec.at("/tlsConfig/caSecret/name")))
+              .map(name -> UsedObject.secret(namespace, name));
       case "ClusterResourceSet" ->
           spec.path("resources")
               .valueStream()

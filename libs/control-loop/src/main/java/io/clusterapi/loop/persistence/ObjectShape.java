@@ -107,6 +107,7 @@ public final class ObjectShape {
     return kind.kind().endsWith("Template")
         || kind.kind().endsWith("Identity")
         || kind.kind().equals("ClusterClass")
+        || kind.kind().equals("HelmChartProxy")
         || kind.group().equals(Groups.IPAM);
   }
 

@@ -128,6 +128,8 @@ public record Features(List<Feature> all) {
               LENT_IDENTITIES,
               Feature.field(2, "AzureMachinePool", "spec.systemAssignedIdentityRole"),
               Feature.field(2, "AzureMachinePool", "spec.roleAssignmentName"),
+              Feature.kind(4, "HelmChartProxy"),
+              Feature.kind(4, "HelmReleaseProxy"),
               ROTATION_KEYS,
               Feature.field(3, "EtcdRestore", "spec.allowRetiredKeys"),
               Feature.field(3, "EtcdRestore", "spec.originalClusterUID"),

@@ -37,6 +37,7 @@ public final class FieldRedaction {
           secretName serviceDomain sku sshKeyName status storageAccountType strategy subnetName
           template tenancy type uid unhealthyInRange unhealthyLessThanOrEqualTo version vmSize
           zone zones zoneType bucket days duration every from start storeName timeZone to
+          chartName reconcileStrategy releaseName repoURL
           """
               .strip()
               .split("\\s+"));
@@ -46,7 +47,7 @@ public final class FieldRedaction {
       Set.of(
           """
           additionalConfig binaryData config content customVMXKeys data passwd protectedSettings
-          settings stringData tlsBootstrapToken token userData
+          settings stringData tlsBootstrapToken token userData valuesTemplate
           """
               .strip()
               .split("\\s+"));

@@ -22,6 +22,8 @@ import io.clusterapi.model.admission.core.ClusterResourceSetRules;
 import io.clusterapi.model.admission.core.ClusterRules;
 import io.clusterapi.model.admission.core.ConfigMapRules;
 import io.clusterapi.model.admission.core.ExtensionConfigRules;
+import io.clusterapi.model.admission.core.HelmChartProxyRules;
+import io.clusterapi.model.admission.core.HelmReleaseProxyRules;
 import io.clusterapi.model.admission.core.MachineDeploymentRules;
 import io.clusterapi.model.admission.core.MachineDrainRuleRules;
 import io.clusterapi.model.admission.core.MachineHealthCheckRules;
@@ -80,6 +82,8 @@ public final class Admission {
           Map.entry("KubeadmConfigTemplate", new KubeadmConfigTemplateRules()),
           Map.entry("KubeadmControlPlane", new KubeadmControlPlaneRules()),
           Map.entry("KubeadmControlPlaneTemplate", new KubeadmControlPlaneTemplateRules()),
+          Map.entry("HelmChartProxy", new HelmChartProxyRules()),
+          Map.entry("HelmReleaseProxy", new HelmReleaseProxyRules()),
           Map.entry("ClusterResourceSet", new ClusterResourceSetRules()),
           Map.entry("ClusterResourceSetBinding", new ClusterResourceSetBindingRules()),
           Map.entry("ExtensionConfig", new ExtensionConfigRules()),
