@@ -1,5 +1,10 @@
 # The meaning of this module's settings, for docs/reference/settings.md: see CONTRIBUTING.md.
 cluster-svc:
+  capi.addons.allowed-repositories: The repositories and registries that [add-ons](../guide/addons.md) may name, as the starts of their URLs, separated by commas.
+  capi.addons.mirrors: Mirrors of such URLs, `FROM=TO`, separated by commas. Each `FROM` is allowed too.
+  capi.addons.helm-at-once: Processes of Helm at the same time. One chart gets half of them, and one namespace all but one.
+  capi.addons.helm-mebibytes: The memory at which a process of Helm is ended.
+  capi.addons.helm-processor-time: The computing time at which a process of Helm is ended.
   capi.preflight.api-quiet-period: How long a removed API must get no request before the [pre-flight](../guide/upgrade-cluster.md#pre-flight) lets it pass.
   capi.workload.ping-interval: How often cluster-svc sends an HTTP/2 PING to a workload cluster that has several API servers. After 3 s without an answer it connects anew. `0` turns pings off.
   capi.workload.probe-interval: How often cluster-svc probes the API server of a workload cluster, after connecting and after a failure. After five failures in a row the Cluster's `RemoteConnectionProbe` becomes false.

@@ -1,6 +1,7 @@
 package io.clusterapi.workload;
 
 import io.clusterapi.workload.api.ApiConnection;
+import io.clusterapi.workload.api.ProgramKubeconfig;
 import io.clusterapi.workload.api.WorkloadException;
 import io.clusterapi.workload.apply.Apply;
 import io.clusterapi.workload.apply.ClonedObjects;
@@ -21,6 +22,7 @@ import io.clusterapi.workload.node.Component;
 import io.clusterapi.workload.node.NodeWatch;
 import io.clusterapi.workload.node.Nodes;
 import io.clusterapi.workload.node.RestoredNodes;
+import io.clusterapi.workload.release.HelmRecords;
 import io.clusterapi.workload.survey.Survey;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
@@ -92,6 +94,15 @@ public final class WorkloadConnection implements AutoCloseable {
 
   public Apply apply() {
     return new Apply(api);
+  }
+
+  /** A safe copy of a kubeconfig, for a program. */
+  public String writeKubeconfig(String untrusted) {
+    return ProgramKubeconfig.write(untrusted, api.settings());
+  }
+
+  public HelmRecords helmRecords(String namespace, String release) {
+    return new HelmRecords(api, namespace, release);
   }
 
   public SystemObjects systemObjects() {

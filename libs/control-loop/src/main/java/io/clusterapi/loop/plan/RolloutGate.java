@@ -91,15 +91,19 @@ public final class RolloutGate {
   public record Rotated(int machines, boolean halfway) {}
 
   private RolloutGate(
-      HasMetadata owner, Obstacles obstacles, ClusterSnapshot snapshot, Supplier<Facts> source) {
+      HasMetadata owner,
+      Obstacles obstacles,
+      Optional<ClusterRollout> state,
+      Instant now,
+      Supplier<Facts> source) {
     boolean stays = !owner.isMarkedForDeletion();
     this.obstacles = obstacles;
-    this.cluster = findState(snapshot).filter(any -> stays).orElse(null);
+    this.cluster = state.filter(any -> stays).orElse(null);
     Facts facts =
         stays && (cluster != null || !obstacles.present().isEmpty()) ? source.get() : null;
     this.edit = facts == null ? null : classify(facts);
     this.rotationDue = facts != null && facts.rotation() != null;
-    this.report = cluster == null ? null : decide(owner, facts, snapshot.now());
+    this.report = cluster == null ? null : decide(owner, facts, now);
     this.admitted =
         edit == null
             ? !isRotationDue() || admitsRotation()
@@ -138,7 +142,17 @@ public final class RolloutGate {
 
   public static RolloutGate of(
       HasMetadata owner, Obstacles obstacles, ClusterSnapshot snapshot, Supplier<Facts> facts) {
-    return new RolloutGate(owner, obstacles, snapshot, facts);
+    return of(owner, obstacles, findState(snapshot), snapshot.now(), facts);
+  }
+
+  /** The same for the service that owns the Cluster, and so gets no record of it. */
+  public static RolloutGate of(
+      HasMetadata owner,
+      Obstacles obstacles,
+      Optional<ClusterRollout> state,
+      Instant now,
+      Supplier<Facts> facts) {
+    return new RolloutGate(owner, obstacles, state, now, facts);
   }
 
   /** Workers that catch up with a held control plane bring no new version into the cluster. */

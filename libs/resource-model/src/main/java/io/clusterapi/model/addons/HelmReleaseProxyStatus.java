@@ -19,7 +19,7 @@ public class HelmReleaseProxyStatus {
   @Min(1)
   public Long observedGeneration;
 
-  @JsonPropertyDescription("Is deployed while the last call of Helm has succeeded.")
+  @JsonPropertyDescription("State of the last change: pending, failed or deployed.")
   public String status;
 
   @JsonPropertyDescription("Helm's number of the last deployed revision.")

@@ -1,5 +1,7 @@
 package io.clusterapi.workload.api;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.workload.api.WorkloadException.Problem;
 import io.fabric8.kubernetes.api.model.AuthInfo;
 import io.fabric8.kubernetes.api.model.Cluster;
@@ -87,6 +89,62 @@ record Kubeconfig(
         Optional.ofNullable(cluster.getProxyUrl())
             .filter(Kubeconfig::present)
             .map(proxy -> WorkloadProxy.require(proxy, url(cluster), allowedProxies)));
+  }
+
+  /** A new kubeconfig with only the fields that {@link #parse} has checked. */
+  static ObjectNode rewrite(String text, List<String> allowedProxies) {
+    Kubeconfig checked = parse(text, allowedProxies);
+    Config given = read(text);
+    Context context = currentContext(given);
+    Cluster cluster = cluster(given, context.getCluster());
+    AuthInfo user = user(given, context.getUser());
+    boolean insecure = Boolean.TRUE.equals(cluster.getInsecureSkipTlsVerify());
+    String name = "workload";
+    ObjectNode config =
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("apiVersion", "v1")
+            .put("kind", "Config")
+            .put("current-context", name);
+    config
+        .putArray("contexts")
+        .addObject()
+        .put("name", name)
+        .putObject("context")
+        .put("cluster", name)
+        .put("user", name);
+    config
+        .putArray("clusters")
+        .addObject()
+        .put("name", name)
+        .putObject("cluster")
+        .put("server", checked.login().server())
+        .put("tls-server-name", cluster.getTlsServerName())
+        .put("insecure-skip-tls-verify", insecure)
+        .put(
+            "certificate-authority-data",
+            insecure ? null : pemBytes(cluster.getCertificateAuthorityData()))
+        .put(
+            "proxy-url",
+            checked
+                .proxy()
+                .map(any -> cluster.getProxyUrl().replaceFirst("(?i)^socks5h", "socks5"))
+                .orElse(null));
+    config
+        .putArray("users")
+        .addObject()
+        .put("name", name)
+        .putObject("user")
+        .put("token", user.getToken())
+        .put("username", user.getUsername())
+        .put("password", user.getPassword())
+        .put("client-certificate-data", pemBytes(user.getClientCertificateData()))
+        .put("client-key-data", pemBytes(user.getClientKeyData()));
+    return config;
+  }
+
+  private static byte[] pemBytes(String data) {
+    return present(data) ? pem(data).getBytes(StandardCharsets.US_ASCII) : null;
   }
 
   private static String url(Cluster cluster) {

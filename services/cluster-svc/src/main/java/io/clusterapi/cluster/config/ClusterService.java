@@ -1,6 +1,9 @@
 package io.clusterapi.cluster.config;
 
 import io.clusterapi.cluster.messaging.ClusterEvents;
+import io.clusterapi.cluster.planning.addon.HelmChartController;
+import io.clusterapi.cluster.planning.addon.HelmReleaseController;
+import io.clusterapi.cluster.planning.addon.ReleasePlanner;
 import io.clusterapi.cluster.planning.cluster.ClusterController;
 import io.clusterapi.cluster.planning.cluster.DeletionRequestController;
 import io.clusterapi.cluster.planning.extension.ExtensionConfigController;
@@ -22,7 +25,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.Set;
 
-/** cluster-svc: Clusters and their classes, the links to workload clusters, ClusterResourceSets. */
+/** cluster-svc: Clusters and their classes, the links to workload clusters, add-ons. */
 @ApplicationScoped
 public class ClusterService implements ServiceDefinition {
 
@@ -45,12 +48,18 @@ public class ClusterService implements ServiceDefinition {
         new ExtensionConfigController(),
         new RolloutPolicyController(),
         new MaintenanceWindowController(),
+        new HelmChartController(),
+        new HelmReleaseController(),
         new DeletionRequestController());
   }
 
   @Override
   public List<ClusterPlanner> clusterPlanners() {
-    return List.of(new WorkloadPublisher(), new ResourceSetPlanner(), new UpgradeWarnings());
+    return List.of(
+        new WorkloadPublisher(),
+        new ResourceSetPlanner(),
+        new ReleasePlanner(),
+        new UpgradeWarnings());
   }
 
   @Override

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterapi.http.ServiceClient;
 import io.clusterapi.loop.operation.OperationFailure;
+import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.workload.WorkloadClients;
 import io.clusterapi.workload.WorkloadConnection;
 import io.clusterapi.workload.api.WorkloadException;
@@ -56,6 +57,10 @@ class WorkloadAccess {
                 throw OperationFailure.transientProblem(e.problem().name(), e.getMessage(), e);
               }
             });
+  }
+
+  WorkloadConnection connect(ClusterKey cluster, String kubeconfig) {
+    return clients.connect(cluster.toString(), kubeconfig);
   }
 
   private static String kubeconfigOf(Optional<Secret> secret) {

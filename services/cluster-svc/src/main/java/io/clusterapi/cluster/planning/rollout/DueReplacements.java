@@ -8,6 +8,7 @@ import io.clusterapi.events.MachineDeploymentDesired;
 import io.clusterapi.events.MachinePoolDesired;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Obstacles;
+import io.clusterapi.model.addons.HelmReleaseProxy;
 import io.clusterapi.model.rollout.PendingChange;
 import io.clusterapi.model.rollout.PublishedFacts;
 import io.clusterapi.model.rollout.RolloutReport;
@@ -26,8 +27,8 @@ import java.util.stream.Stream;
 import org.semver4j.Semver;
 
 /**
- * Merges the edits that a Cluster's topology and its owners of Machines report into one change. The
- * finished replacements stay a part of it, so that its id stays.
+ * Merges the edits that a Cluster's topology, owners of Machines and add-ons report into one
+ * change. The finished replacements stay a part of it, so that its id stays.
  */
 final class DueReplacements {
   private final Map<String, RolloutReport> reports = new TreeMap<>();
@@ -60,6 +61,12 @@ final class DueReplacements {
                 RolloutReport.of(owner.getAnnotations())
                     .ifPresent(
                         report -> reports.put(owner.getKind() + " " + owner.getName(), report)));
+    for (HelmReleaseProxy release : snapshot.all(HelmReleaseProxy.class)) {
+      RolloutReport.of(release.getMetadata().getAnnotations())
+          .ifPresent(
+              report ->
+                  reports.put(release.getKind() + " " + release.getMetadata().getName(), report));
+    }
     parts.values().forEach(part -> addPart(part, snapshot));
     reports.forEach(this::addReport);
   }

@@ -264,6 +264,9 @@ public final class RolloutStep {
     if (change.rotates()) {
       return "Change %s rotates credentials".formatted(change.id());
     }
+    if (change.machines() == 0) {
+      return "Change %s is under way, and replaces no Machine".formatted(change.id());
+    }
     return "Change %s %s %d Machines"
         .formatted(
             change.id(),

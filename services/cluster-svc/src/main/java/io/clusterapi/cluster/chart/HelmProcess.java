@@ -1,0 +1,217 @@
+package io.clusterapi.cluster.chart;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.marcnuri.helm.InstallCommand;
+import com.marcnuri.helm.jni.HelmLib;
+import com.sun.jna.Native;
+import io.clusterapi.cluster.planning.addon.AddonReason;
+import io.clusterapi.failure.PlainWords;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.URL;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Runs {@link HelmMain} in a private folder, without the service's environment, and ends it at a
+ * limit.
+ *
+ * @param processorTime the limit for computing; a wait for hooks does not count
+ */
+public record HelmProcess(Path temporary, int mebibytes, Duration processorTime) {
+  static final String PREFIX = "capi-helm-";
+  private static final boolean LINUX = System.getProperty("os.name").equals("Linux");
+  private static final long LOOK_MILLIS = LINUX ? 20 : 200;
+  private static final Duration BEYOND_TIMEOUT = Duration.ofMinutes(2);
+  private static final Pattern OWN_MEMORY = Pattern.compile("RssAnon:\\s*(\\d+)");
+  private static final Pattern ALL_MEMORY = Pattern.compile("(?:^|VmRSS:)\\s*(\\d+)");
+  private static final Pattern FOLDER = Pattern.compile(PREFIX + "(\\d{1,18})-(\\d+)-\\d+");
+
+  /** Returns Helm's complaint, which may quote values; empty after a success. */
+  Optional<String> run(Properties call, Map<String, byte[]> files, Duration timeout) {
+    try {
+      deleteLeftovers();
+      Path folder = Files.createTempDirectory(temporary, nameOf(ProcessHandle.current()));
+      try {
+        for (Map.Entry<String, byte[]> file : files.entrySet()) {
+          Files.write(folder.resolve(file.getKey()), file.getValue());
+        }
+        try (OutputStream out = Files.newOutputStream(folder.resolve(HelmMain.CALL))) {
+          call.store(out, null);
+        }
+        // An atomic call may wait once more, for its way back.
+        int code =
+            supervise(
+                start(folder),
+                timeout.multipliedBy(call.containsKey("atomic") ? 2 : 1).plus(BEYOND_TIMEOUT));
+        Path failure = folder.resolve(HelmMain.FAILURE);
+        return code == 0
+            ? Optional.empty()
+            : Optional.of(
+                Files.exists(failure)
+                    ? Files.readString(failure)
+                    : "its process ended with code " + code);
+      } finally {
+        HelmMain.delete(folder);
+      }
+    } catch (IOException e) {
+      return Optional.of("cluster-svc cannot run its process" + PlainWords.inBrackets(e));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Optional.of("cluster-svc stops");
+    }
+  }
+
+  /** Has the time of the start, since a container's process has the same id each time. */
+  private static String nameOf(ProcessHandle service) {
+    return PREFIX
+        + service.pid()
+        + "-"
+        + (service.equals(ProcessHandle.current())
+            ? service.info().startInstant().orElse(Instant.EPOCH).toEpochMilli() + "-"
+            : "");
+  }
+
+  /** A folder stays if a service and its child are killed together. */
+  private void deleteLeftovers() throws IOException {
+    try (DirectoryStream<Path> folders = Files.newDirectoryStream(temporary, PREFIX + "*")) {
+      for (Path folder : folders) {
+        Matcher name = FOLDER.matcher(folder.getFileName().toString());
+        if (name.matches()
+            && ProcessHandle.of(Long.parseLong(name.group(1)))
+                .filter(owner -> name.group().startsWith(nameOf(owner)))
+                .isEmpty()) {
+          try {
+            HelmMain.delete(folder);
+          } catch (IOException | UncheckedIOException e) {
+            // The folder is another user's, or another call deletes it.
+          }
+        }
+      }
+    }
+  }
+
+  private Process start(Path folder) throws IOException {
+    String processor = System.getProperty("os.arch").equals("aarch64") ? "arm64" : "amd64";
+    String library =
+        LINUX ? "helm-linux-" + processor + ".so" : "helm-darwin-10.12-" + processor + ".dylib";
+    List<String> jars = new ArrayList<>(List.of(findJar(library)));
+    for (Class<?> type :
+        List.of(HelmMain.class, InstallCommand.class, HelmLib.class, Native.class)) {
+      jars.add(findJar(type.getName().replace('.', '/') + ".class"));
+    }
+    ProcessBuilder builder =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx48m",
+                "-Xrs",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:-UsePerfData",
+                "-XX:-CreateCoredumpOnCrash",
+                "--enable-native-access=ALL-UNNAMED",
+                "-Djna.encoding=UTF-8",
+                "-Djna.tmpdir=" + folder,
+                "-cp",
+                String.join(File.pathSeparator, jars),
+                HelmMain.class.getName(),
+                library)
+            .directory(folder.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+    builder.environment().clear();
+    builder
+        .environment()
+        .putAll(
+            Map.of(
+                "HOME",
+                folder.toString(),
+                "TMPDIR",
+                folder.toString(),
+                "GOMAXPROCS",
+                "1",
+                "GOMEMLIMIT",
+                mebibytes / 2 + "MiB"));
+    return builder.start();
+  }
+
+  /** The jar or folder that has a resource. */
+  private static String findJar(String resource) {
+    URL found = HelmProcess.class.getClassLoader().getResource(resource);
+    if (found == null) {
+      throw ChartFailure.of(
+          AddonReason.HelmInstallOrUpgradeFailed,
+          "this build of cluster-svc lacks " + resource + "; build it on this kind of machine");
+    }
+    String url = found.toString();
+    return Path.of(
+            URI.create(
+                url.substring(0, url.length() - resource.length())
+                    .replaceFirst("^jar:(.*)!/.*$", "$1")))
+        .toString();
+  }
+
+  private int supervise(Process helm, Duration longest) throws InterruptedException {
+    long start = System.nanoTime();
+    try {
+      while (!helm.waitFor(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
+        require(
+            readKibibytes(helm) >> 10 <= mebibytes,
+            mebibytes + " MiB of memory (capi.addons.helm-mebibytes)");
+        require(
+            helm.info().totalCpuDuration().orElse(Duration.ZERO).compareTo(processorTime) <= 0,
+            processorTime.toSeconds() + " s of computing (capi.addons.helm-processor-time)");
+        require(
+            System.nanoTime() - start <= longest.toNanos(),
+            longest.toSeconds() + " s (spec.options.timeout)");
+      }
+      return helm.exitValue();
+    } finally {
+      helm.destroyForcibly().waitFor();
+    }
+  }
+
+  private static long readKibibytes(Process helm) {
+    String id = Long.toString(helm.pid());
+    try (InputStream in =
+        LINUX
+            ? Files.newInputStream(Path.of("/proc", id, "status"))
+            : new ProcessBuilder("/bin/ps", "-o", "rss=", "-p", id).start().getInputStream()) {
+      String status = new String(in.readAllBytes(), UTF_8);
+      return Stream.of(OWN_MEMORY, ALL_MEMORY)
+          .flatMap(line -> line.matcher(status).results())
+          .mapToLong(found -> Long.parseLong(found.group(1)))
+          .findFirst()
+          .orElse(0);
+    } catch (IOException ended) {
+      return 0;
+    }
+  }
+
+  private static void require(boolean within, String limit) {
+    if (!within) {
+      throw ChartFailure.of(
+          AddonReason.HelmLimitExceeded,
+          "Helm needed more than "
+              + limit
+              + "; correct the chart or its values, or have the limit raised");
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package io.clusterapi.cluster.planning.addon;
+
+import io.clusterapi.model.addons.HelmChartProxy;
+import java.util.List;
+
+/** The operations on charts, with their requests and results. None of them holds a value. */
+public final class HelmWork {
+  public static final String RESOLVE = "resolve-chart";
+  public static final String RENDER = "render-values";
+  public static final String CHANGE = "change-release";
+  public static final String CHECK = "check-release";
+
+  private HelmWork() {}
+
+  /** The name of a release in its workload cluster. */
+  public record Place(String namespace, String name) {
+    public static Place of(HelmChartProxy chart) {
+      return new Place(chart.getSpec().namespace, chart.releaseName());
+    }
+
+    @Override
+    public String toString() {
+      return namespace + "/" + name;
+    }
+  }
+
+  public record Resolve(String chart) {}
+
+  /**
+   * @param version of the chart
+   * @param kubernetes the version that the control plane runs
+   * @param formerKubernetes the version for which the installed values were rendered
+   * @param salt keeps readers of a digest from guessing the values; null asks for a new salt
+   */
+  public record Render(
+      String chart, String version, String kubernetes, String formerKubernetes, String salt) {}
+
+  /**
+   * @param digest stands for the chart, its place and its values
+   * @param formerDigest the same with the former Kubernetes version
+   */
+  public record Rendered(String digest, String formerDigest, String salt) {}
+
+  /**
+   * Uninstalls the obsolete releases, then installs or upgrades.
+   *
+   * @param render null for an uninstall alone
+   * @param digest the only rendering that may be installed
+   * @param restores the cluster's count of etcd restores
+   */
+  public record Change(
+      String chart, List<Place> obsolete, Render render, String digest, int restores) {}
+
+  /** Asks for the first workload that is not ready. The result is its description, or empty. */
+  public record Check(Place place, boolean jobs) {}
+}
