@@ -11,7 +11,6 @@
     <!-- helm-java brings Helm for the building machine. The images need it for Linux too. -->
     <dependency><groupId>com.marcnuri.helm-java</groupId><artifactId>helm-java</artifactId></dependency>
     <dependency><groupId>com.marcnuri.helm-java</groupId><artifactId>linux-amd64</artifactId></dependency>
-    <dependency><groupId>com.marcnuri.helm-java</groupId><artifactId>linux-arm64</artifactId></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></dependency>
     <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId></dependency>
     <dependency><groupId>io.quarkus</groupId><artifactId>quarkus-junit</artifactId><scope>test</scope></dependency>
