@@ -138,6 +138,7 @@ spec:
                       type: boolean
                     timeout:
                       description: "Time for hooks and for waiting, from 1s to 1h. Default 10m."
+                      format: duration
                       maxLength: 63
                       type: string
                     uninstall:

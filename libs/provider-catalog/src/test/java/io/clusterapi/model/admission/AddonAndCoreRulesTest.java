@@ -7,6 +7,7 @@ import static io.clusterapi.model.admission.Objects.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** ClusterResourceSet and its binding, Secret and ConfigMap, and generations. */
@@ -32,6 +33,33 @@ class AddonAndCoreRulesTest {
         .containsExactly(
             "spec.resources[0].kind: Unsupported value: \"Pod\": supported values: \"ConfigMap\","
                 + " \"Secret\"");
+  }
+
+  @Test
+  void aChartNamesEachFieldThatThePlaneCannotHonour() {
+    Map.of(
+            "spec.options.takeOwnership",
+            "true",
+            "spec.options.timeout",
+            "2h",
+            "spec.repoURL",
+            "'https://a.example/allowed/../other'",
+            "spec.chartName",
+            "../other",
+            "spec.credentials",
+            "{secret: {name: login, namespace: other}}")
+        .forEach(
+            (field, value) ->
+                assertThat(refusals(with("HelmChartProxy", field, value)))
+                    .singleElement()
+                    .asString()
+                    .startsWith(field));
+    assertThat(
+            refusals(
+                valid("HelmReleaseProxy"), with("HelmReleaseProxy", "spec.chartName", "other")))
+        .singleElement()
+        .asString()
+        .contains("follows the HelmChartProxy");
   }
 
   @Test

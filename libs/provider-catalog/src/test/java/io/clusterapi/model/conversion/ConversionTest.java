@@ -379,10 +379,10 @@ class ConversionTest {
   void valuesOfTheWrongFormAreRefusedWithTheirPath() {
     refused(
         "{kind: MachineDeployment, spec: {template: {spec: {nodeDrainTimeout: 10}}}}",
-        "spec.template.spec.nodeDrainTimeout: must be a duration such as 30s, 5m or 1h30m but is 10");
+        "spec.template.spec.nodeDrainTimeout: must be a duration such as 30s, 5m or 1m30s but is 10");
     refused(
         "{kind: Machine, spec: {nodeDrainTimeout: soon}}",
-        "spec.nodeDrainTimeout: must be a duration such as 30s, 5m or 1h30m but is \"soon\"");
+        "spec.nodeDrainTimeout: must be a duration such as 30s, 5m or 1m30s but is \"soon\"");
     refused(
         "{kind: MachineSet, spec: {deletePolicy: Oldest, deletion: x}}",
         "spec.deletion: must be an object");

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.model.annotation.Categories;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Kind;
 import io.fabric8.kubernetes.model.annotation.Plural;
+import io.fabric8.kubernetes.model.annotation.ShortNames;
 import io.fabric8.kubernetes.model.annotation.Singular;
 import io.fabric8.kubernetes.model.annotation.Version;
 
@@ -16,6 +17,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @Kind("HelmChartProxy")
 @Plural("helmchartproxies")
 @Singular("helmchartproxy")
+@ShortNames("hcp")
 @Categories(Groups.CATEGORY)
 public class HelmChartProxy extends CustomResource<HelmChartProxySpec, HelmChartProxyStatus>
     implements Namespaced {

@@ -1,6 +1,7 @@
 package io.clusterapi.model.addons;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.clusterapi.model.schema.Format;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Size;
 
@@ -15,6 +16,7 @@ public class HelmOptions {
 
   @JsonPropertyDescription("Time for hooks and for waiting, from 1s to 1h. Default 10m.")
   @Size(max = 63)
+  @Format("duration")
   public String timeout;
 
   @JsonPropertyDescription("Helm takes a failed installation or upgrade back. It implies wait.")

@@ -19,7 +19,7 @@ public class HelmReleaseProxyStatus {
   @Min(1)
   public Long observedGeneration;
 
-  @JsonPropertyDescription("State of the last change: pending, failed or deployed.")
+  @JsonPropertyDescription("Is pending or failed until the last change is deployed.")
   public String status;
 
   @JsonPropertyDescription("Helm's number of the last deployed revision.")

@@ -64,7 +64,7 @@ public final class GoDuration {
     return Optional.of(
         fits(withDaysAsHours(text))
             ? "must be a duration without days, such as 24h"
-            : "must be a duration such as 30s, 5m or 1h30m");
+            : "must be a duration such as 30s, 5m or 1m30s");
   }
 
   private static boolean fits(String text) {

@@ -69,6 +69,7 @@ class ReferenceRightsTest {
               // Objects of the workload cluster.
               ".*/extraEnvs/0/valueFrom/.*",
               ".*/status/nodeRefs?",
+              "Helm(Chart|Release)Proxy /spec/namespace",
               "AWSManagedControlPlane(Template)? .*/(env/0/valueFrom/.*|accessScope/namespaces|encryptionConfig/resources|oidcIdentityProviderConfig)",
               "AWSFargateProfile /spec/selectors/0/namespace",
               "MachineDrainRule .*/namespaceSelector",
@@ -88,6 +89,7 @@ class ReferenceRightsTest {
               "AzureClusterIdentity /spec/userAssignedIdentityCredentials.*",
               "DevCluster(Template)? .*/customHAProxyConfigTemplateRef",
               "VSphereVM /spec/bootstrapRef",
+              "HelmReleaseProxy /spec/clusterRef|HelmChartProxy /status/.*",
               "ClusterResourceSetBinding .*"));
 
   private static final String ADVICE =
@@ -314,7 +316,11 @@ class ReferenceRightsTest {
               .put(pointer.substring(slash + 1), "private");
       case "array" ->
           object.withObject(pointer + "/0").put("kind", "Secret").put("name", "private");
-      default -> object.withObject(pointer).put("kind", "Secret").put("name", "private");
+      default ->
+          object
+              .withObject(schema.path("properties").has("secret") ? pointer + "/secret" : pointer)
+              .put("kind", "Secret")
+              .put("name", "private");
     }
     return object;
   }
