@@ -17,8 +17,13 @@ import java.util.stream.Collectors;
  * @param steps the Clusters that change: for each policy in their order, then those in no stage
  * @param ungoverned all Clusters that no policy governs, also those that do not change
  * @param unplanned for each Cluster whose change the plan cannot tell in full, the reason
+ * @param addons for each change of an add-on, its Clusters
  */
-public record FleetPlan(List<Step> steps, List<String> ungoverned, Map<String, String> unplanned) {
+public record FleetPlan(
+    List<Step> steps,
+    List<String> ungoverned,
+    Map<String, String> unplanned,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<String>> addons) {
 
   /**
    * The change of one Cluster. Clusters and policies are named {@code NAMESPACE/NAME}.
@@ -55,6 +60,8 @@ public record FleetPlan(List<Step> steps, List<String> ungoverned, Map<String, S
               lines.addWhole(2, table(own, now, most));
               lines.add(0, "");
             });
+    addons.forEach(
+        (change, clusters) -> lines.add(0, change + " In " + name(clusters, most) + "."));
     unplanned.forEach(
         (cluster, why) ->
             lines.add(
@@ -62,13 +69,7 @@ public record FleetPlan(List<Step> steps, List<String> ungoverned, Map<String, S
                 "Cluster %s cannot be planned in full: %s"
                     .formatted(cluster, why.replace('\n', ' '))));
     if (!ungoverned.isEmpty()) {
-      lines.add(
-          0,
-          "No policy governs %s: %s%s."
-              .formatted(
-                  Words.count(ungoverned.size(), "cluster"),
-                  ungoverned.stream().limit(most).collect(Collectors.joining(", ")),
-                  ungoverned.size() > most ? " " + Words.more(ungoverned.size() - most) : ""));
+      lines.add(0, "No policy governs " + name(ungoverned, most) + ".");
     }
     if (!steps.isEmpty()) {
       lines.add(0, "To change: " + amount(steps) + ".");
@@ -107,6 +108,13 @@ public record FleetPlan(List<Step> steps, List<String> ungoverned, Map<String, S
       }
     }
     return table.lines();
+  }
+
+  private static String name(List<String> clusters, int most) {
+    return Words.count(clusters.size(), "cluster")
+        + ": "
+        + clusters.stream().limit(most).collect(Collectors.joining(", "))
+        + (clusters.size() > most ? " " + Words.more(clusters.size() - most) : "");
   }
 
   private static String when(Step step, Instant now) {

@@ -24,6 +24,7 @@ import org.semver4j.Semver;
 /** Sorts the pending and the proposed changes into the stages of their policies. Pure. */
 final class FleetPlanner {
   private final Fleet fleet;
+  private final FleetAddons addons;
   private final Instant now;
   private final Map<String, RolloutPolicy> policies;
   private final Map<String, List<MaintenanceWindow>> windows;
@@ -34,7 +35,8 @@ final class FleetPlanner {
   private final List<FleetPlan.Step> inNoStage = new ArrayList<>();
   private final List<String> ungoverned = new ArrayList<>();
 
-  FleetPlanner(Fleet fleet, Instant now) {
+  FleetPlanner(Fleet fleet, FleetAddons addons, Instant now) {
+    this.addons = addons;
     this.fleet = fleet;
     this.now = now;
     this.policies = fleet.policies();
@@ -62,7 +64,7 @@ final class FleetPlanner {
         (policy, stages) ->
             steps.addAll(new StageSchedule(policies.get(policy), now, each).plan(stages)));
     steps.addAll(inNoStage);
-    return new FleetPlan(steps, ungoverned, unplanned);
+    return new FleetPlan(steps, ungoverned, unplanned, addons.bySentence());
   }
 
   private void place(ObjectNode cluster, Member member) {
@@ -108,9 +110,12 @@ final class FleetPlanner {
     }
   }
 
-  private Member member(ObjectNode cluster, Optional<Integer> proposed) {
+  private Member member(ObjectNode cluster, Optional<Integer> replaced) {
     ObjectMeta metadata = Fleet.metadata(cluster);
     Standing own = Standing.of(cluster);
+    boolean newAddons = addons.proposed().containsKey(Fleet.key(cluster));
+    Optional<Integer> proposed =
+        replaced.or(() -> Optional.of(own.machines()).filter(any -> newAddons));
     Standing standing =
         policies.containsKey(own.policy()) ? own.under(policies.get(own.policy())) : own;
     List<String> obstacles = new ArrayList<>();
@@ -134,7 +139,9 @@ final class FleetPlanner {
     return new Member(
         standing,
         proposed.orElse(own.machines()),
-        proposed.map(count -> count > 0).orElse(own.state() != Standing.State.UpToDate),
+        newAddons
+            || addons.held().containsKey(Fleet.key(cluster))
+            || proposed.map(count -> count > 0).orElse(own.state() != Standing.State.UpToDate),
         proposed.isPresent(),
         MaintenanceCalendar.forCluster(
             metadata.getLabels(), windows.getOrDefault(metadata.getNamespace(), List.of())),

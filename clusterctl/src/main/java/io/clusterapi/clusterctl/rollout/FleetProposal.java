@@ -57,6 +57,7 @@ public final class FleetProposal {
   private final Fleet fleet;
   private final Map<String, Integer> machines = new TreeMap<>();
   private final Map<String, String> unplanned = new TreeMap<>();
+  private FleetAddons addons = FleetAddons.NONE;
 
   private FleetProposal(ApiClient api, Fleet fleet) {
     this.api = api;
@@ -81,6 +82,7 @@ public final class FleetProposal {
                 .load(api, Fleet.WINDOW, Fleet.CLASS));
     proposal.countTopologies(manifests);
     proposal.countOwners(manifests);
+    proposal.addons = FleetAddons.read(api, proposal.fleet, manifests, warnings);
     manifests.forEach(proposal::layOver);
     return proposal;
   }
@@ -89,7 +91,7 @@ public final class FleetProposal {
    * @param each how long one Cluster takes
    */
   public FleetPlan plan(Instant now, Duration each) {
-    return new FleetPlanner(fleet, now).plan(machines, unplanned, each);
+    return new FleetPlanner(fleet, addons, now).plan(machines, unplanned, each);
   }
 
   private void countTopologies(List<ObjectNode> manifests) {
@@ -286,7 +288,7 @@ public final class FleetProposal {
     fleet.put(kind, object);
   }
 
-  private static ObjectNode admit(Kind kind, ObjectNode manifest) {
+  static ObjectNode admit(Kind kind, ObjectNode manifest) {
     try {
       return Admission.admit(kind, manifest, Optional.empty(), FieldValidation.STRICT).object();
     } catch (AdmissionRefused refused) {

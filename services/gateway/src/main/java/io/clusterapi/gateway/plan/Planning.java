@@ -61,7 +61,11 @@ final class Planning {
     if (!plan.isRefused()) {
       runIfReadable(machines::addToPlan);
     }
-    if (machines.rollsOut()) {
+    AddonEffects addons = new AddonEffects(view, namespace, clusterName, plan);
+    if (!plan.isRefused() && !deletesCluster) {
+      runIfReadable(() -> addons.addToPlan(writes, written));
+    }
+    if (machines.rollsOut() || addons.changesReleases()) {
       runIfReadable(() -> view.find(CLUSTER, namespace, clusterName).ifPresent(this::noteHolds));
     }
     return plan;
