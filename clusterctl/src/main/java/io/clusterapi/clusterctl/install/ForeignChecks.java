@@ -9,6 +9,7 @@ import io.clusterapi.model.Kinds;
 import io.clusterapi.model.LeftVersions;
 import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.ProviderDescriptor;
+import io.clusterapi.model.addons.HelmChartProxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -85,6 +86,8 @@ final class ForeignChecks {
     for (ObjectNode definition : provider.ofKind(Components.DEFINITION)) {
       left.findOwn(
               definition.at("/spec/group").asText(), definition.at("/spec/names/kind").asText())
+          // The host's objects of these kinds stay apart from the plane's.
+          .filter(kind -> !HelmChartProxy.isHelmKind(kind.kind()))
           .ifPresent(
               kind -> {
                 throw Text.failure(

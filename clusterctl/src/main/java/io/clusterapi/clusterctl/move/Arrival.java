@@ -29,7 +29,13 @@ final class Arrival {
   private static final String COPY_OF = "capi.clusterapi.io/copy-of";
 
   private static final Set<String> SHARED_KINDS =
-      Set.of("Secret", "ConfigMap", "ClusterClass", "ClusterResourceSet", "MachineDrainRule");
+      Set.of(
+          "Secret",
+          "ConfigMap",
+          "ClusterClass",
+          "ClusterResourceSet",
+          "HelmChartProxy",
+          "MachineDrainRule");
 
   private final Store source;
   private final Plane target;
@@ -261,6 +267,13 @@ final class Arrival {
       problems.add(
           "%s has another pause or other skips in the target.\nMake its annotations %s and %s equal on both sides."
               .formatted(entry.key(), RolloutControls.PAUSED, RolloutControls.SKIP));
+    } else if (entry.kind().equals("HelmChartProxy")
+        && !content(source, entry)
+            .at("/status/resolvedVersion")
+            .equals(content(target, found).at("/status/resolvedVersion"))) {
+      problems.add(
+          entry.key()
+              + " has resolved another version in the target.\nName the same version in spec.version on both sides.");
     } else if (declared(source, entry).equals(declared(target, found))) {
       notes.add("  " + entry.key() + ": the target has the same");
     } else {

@@ -87,6 +87,9 @@ final class Exported {
       case "EtcdSnapshot" ->
           Optional.of(
               "the EtcdSnapshot objects are removed. Their files stay in the stores, and nothing prunes them.");
+      case "HelmChartProxy" ->
+          Optional.of(
+              key + " stays behind. Its releases stay installed, and nothing upgrades them.");
       case "DeletionRequest" -> Optional.of(key + " is called off.");
       case "CredentialRotation" ->
           Optional.of(

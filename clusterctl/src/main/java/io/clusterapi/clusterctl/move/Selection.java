@@ -17,6 +17,7 @@ import io.clusterapi.model.OperationKinds;
 import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.UsedObject;
 import io.clusterapi.model.UsedSecrets;
+import io.clusterapi.model.addons.HelmChartProxy;
 import io.clusterapi.model.bootstrap.PoolBootstrap;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MovingObjects;
@@ -47,7 +48,13 @@ final class Selection {
   private static final Pattern OWN_SECRET =
       Pattern.compile("(.+?)-(ca|etcd|proxy|sa|kubeconfig|apiserver-etcd-client)");
   private static final Set<String> SHARED_KINDS =
-      Set.of("Secret", "ConfigMap", "ClusterClass", "ClusterResourceSet", "MachineDrainRule");
+      Set.of(
+          "Secret",
+          "ConfigMap",
+          "ClusterClass",
+          "ClusterResourceSet",
+          "HelmChartProxy",
+          "MachineDrainRule");
 
   /** Ends the search in a circle of owners. */
   private static final int DEEPEST = 12;
@@ -158,6 +165,7 @@ final class Selection {
         source,
         byKey.values().stream()
             .filter(object -> !OperationKinds.contains(kind(object)))
+            .filter(object -> !HelmChartProxy.isHelmKind(kind(object)))
             .filter(object -> !object.path("type").asText().equals(PoolBootstrap.KEPT_SPEC))
             .toList(),
         chosen);
@@ -256,7 +264,7 @@ final class Selection {
     String prefix = namespace(object) + "/";
     if (namespace(object).isEmpty()
         || OperationKinds.isShared(kind(object))
-        || kind(object).matches("ClusterClass|.*Identity|.*IPPool")) {
+        || kind(object).matches("ClusterClass|HelmChartProxy|.*Identity|.*IPPool")) {
       return Set.of();
     }
     String declared = isCluster(object) ? name(object) : object.at("/spec/clusterName").asText();
@@ -352,11 +360,11 @@ final class Selection {
     return used;
   }
 
-  /** The keys of the shared objects of our own group that select a Cluster. */
+  /** The keys of the charts and the shared objects of our own group that select a Cluster. */
   private List<String> findSelecting(ObjectNode cluster) {
     return Kinds.all().stream()
         .map(Kind::kind)
-        .filter(OperationKinds::isShared)
+        .filter(type -> OperationKinds.isShared(type) || type.equals("HelmChartProxy"))
         .flatMap(type -> byKind.getOrDefault(type + " " + namespace(cluster), List.of()).stream())
         .filter(key -> OperationObjects.selects(byKey.get(key), cluster))
         .toList();

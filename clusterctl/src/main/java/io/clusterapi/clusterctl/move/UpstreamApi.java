@@ -21,6 +21,7 @@ import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.ProviderCatalog;
+import io.clusterapi.model.addons.HelmChartProxy;
 import io.clusterapi.model.conversion.Conversion;
 import io.clusterapi.model.move.Move;
 import io.clusterapi.model.move.MoveEntry;
@@ -67,7 +68,7 @@ final class UpstreamApi extends Upstream {
   public List<ObjectNode> read(List<String> namespaces) {
     List<ObjectNode> objects = new ArrayList<>();
     for (Kind type : Kinds.all()) {
-      if (!type.group().equals(Groups.OPERATIONS)) {
+      if (!type.group().equals(Groups.OPERATIONS) && !HelmChartProxy.isHelmKind(type.kind())) {
         served(type).ifPresent(found -> objects.addAll(list(found, namespaces)));
       }
     }

@@ -30,7 +30,7 @@ import java.util.Set;
 final class ClusterFiles {
   private static final int HISTORY_ENTRIES = 500;
   private static final Set<String> SHARED =
-      Set.of("ClusterResourceSet", "MachineDrainRule", "InClusterIPPool");
+      Set.of("ClusterResourceSet", "HelmChartProxy", "MachineDrainRule", "InClusterIPPool");
 
   private final ApiClient api;
   private final ObjectReader reader;

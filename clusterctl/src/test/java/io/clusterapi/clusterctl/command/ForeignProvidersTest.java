@@ -59,6 +59,17 @@ class ForeignProvidersTest extends HostClusterTest {
   }
 
   @Test
+  void theHostKeepsTheKindsOfUpstreamsHelmProvider() throws IOException {
+    environment.put("MOON_API", "v1alpha1");
+    environment.put("MOON_KIND", "HelmChartProxy");
+    write("helm.yaml", components.replace(GROUP, "addons.cluster.x-k8s.io"));
+
+    ok("init --addon helm=helm.yaml");
+
+    assertThat(server.all()).doesNotContainKey(API_SERVICES + "v1alpha1.addons.cluster.x-k8s.io");
+  }
+
+  @Test
   void aCollisionIsOfferedToTheHostAndRefusalsChangeNothing() {
     environment.put("MOON_API", "v1beta1");
     showUnchanging(

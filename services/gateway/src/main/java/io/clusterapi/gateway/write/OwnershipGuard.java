@@ -13,6 +13,7 @@ import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.LeftVersions;
+import io.clusterapi.model.addons.HelmChartProxy;
 import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.Set;
@@ -70,6 +71,8 @@ public final class OwnershipGuard implements UserReview, WriteReview {
         Kinds.findByApiVersion(
                 reference.path("apiVersion").asText(), reference.path("kind").asText())
             .filter(kind -> !kind.group().equals(Groups.CORE))
+            // Such an owner may be an object of upstream's add-on provider in the host.
+            .filter(kind -> !HelmChartProxy.isHelmKind(kind.kind()))
             .filter(kind -> !LeftVersions.ofProcess().displaces(kind));
     if (served.isEmpty()) {
       return Future.succeededFuture();
