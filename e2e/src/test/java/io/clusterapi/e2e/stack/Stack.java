@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
 
@@ -112,6 +113,8 @@ public final class Stack implements AutoCloseable {
       settings.put("capi." + key, simulator);
     }
     settings.put("capi.maas.endpoint", simulator + "/MAAS");
+    Optional.ofNullable(local.options().serviceSettings().get("capi.addons.mirrors"))
+        .ifPresent(mirrors -> settings.put("capi.addons.mirrors", mirrors));
     settings.put("capi.workload.dns-servers", local.options().simulatedDns());
     settings.put("capi.snapshots.folder", local.options().state().snapshots().toString());
     Path state = local.options().state().root().resolve("plane-" + ++planes);

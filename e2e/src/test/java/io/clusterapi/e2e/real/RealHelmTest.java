@@ -1,0 +1,166 @@
+package io.clusterapi.e2e.real;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.cluster.chart.AllowedSources;
+import io.clusterapi.cluster.chart.ChartInputs;
+import io.clusterapi.cluster.chart.HelmProcess;
+import io.clusterapi.cluster.chart.ReleaseChange;
+import io.clusterapi.cluster.chart.Repositories;
+import io.clusterapi.cluster.planning.addon.HelmWork;
+import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.embedded.test.ChartServer;
+import io.clusterapi.embedded.test.TunnelProxy;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.manifest.Limits;
+import io.clusterapi.model.manifest.Manifests;
+import io.clusterapi.provider.proxy.ProxyEnvironment;
+import io.clusterapi.workload.WorkloadClients;
+import io.clusterapi.workload.WorkloadConnection;
+import io.clusterapi.workload.api.WorkloadSettings;
+import io.clusterapi.workload.release.HelmRecords;
+import io.vertx.core.Vertx;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.FutureTask;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The embedded Helm changes releases in a real API server. */
+@Tag("real")
+@Tag("ci")
+class RealHelmTest {
+  private static final String SETTINGS =
+      """
+    apiVersion: v1
+    kind: ConfigMap
+    metadata: {name: demo}
+    data: {word: {{ .Values.word | default "none" }} }
+    """;
+
+  /** No Job ends here, since the cluster has no nodes. */
+  private static final String JOB =
+      """
+    ---
+    apiVersion: batch/v1
+    kind: Job
+    metadata: {name: %s, annotations: {%s}}
+    spec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: a}]}}}
+    """;
+
+  @TempDir Path folder;
+  @TempDir Path temporary;
+  private final Vertx vertx = Vertx.vertx();
+  private Repositories repositories;
+  private WorkloadConnection workload;
+  private String kubeconfig;
+  private HelmProcess helm;
+
+  @Test
+  void aReleaseSurvivesACrashAndBadChartsMeetTheirLimits() throws Exception {
+    try (RealApiServer server = new RealApiServer(folder);
+        ChartServer charts = new ChartServer(Optional.empty());
+        TunnelProxy proxy = new TunnelProxy();
+        WorkloadClients clients =
+            WorkloadClients.create(
+                WorkloadSettings.defaults().withAllowedProxies(List.of(proxy.url("http"))))) {
+      server.start();
+      proxy.leadTo("127.0.0.1", URI.create(server.url()).getPort());
+      JsonNode config =
+          Mapper.json().readTree(server.ok("config", "view", "--flatten", "-o", "json"));
+      config.withObject("/clusters/0/cluster").put("proxy-url", proxy.urlWithLogin("http"));
+      workload = clients.connect("c1", config.toString());
+      kubeconfig = workload.writeKubeconfig(config.toString());
+      repositories =
+          new Repositories(
+              vertx,
+              new AllowedSources(
+                  List.of(), List.of("https://charts.example=" + charts.url("http"))),
+              ProxyEnvironment.NONE);
+      helm = new HelmProcess(temporary, 384, Duration.ofSeconds(60));
+      charts.publish("1.0.0", SETTINGS + JOB.formatted("hook", "helm.sh/hook: post-install"));
+      charts.publish("2.0.0", SETTINGS + JOB.formatted("work", ""));
+      HelmRecords records = workload.helmRecords("add-ons", "demo");
+
+      crashDuringInstall(records);
+      int tunnels = proxy.requested().size();
+      assertThat(deploy("1.0.0", "word: first")).isEqualTo(2);
+      assertThat(proxy.requested()).hasSizeGreaterThan(tunnels);
+      assertThat(deploy("1.0.0", "word: first")).isEqualTo(2);
+      assertThat(server.ok("get", "configmap", "demo", "-nadd-ons", "-oyaml"))
+          .contains("word: first");
+      assertThat(deploy("2.0.0", "")).isEqualTo(3);
+      assertThat(server.ok("get", "configmap", "demo", "-nadd-ons", "-oyaml"))
+          .contains("word: none");
+      assertThat(server.ok("get", "secrets", "-nadd-ons", "-oname")).hasLineCount(2);
+      assertThat(records.findUnready(false)).isEmpty();
+      assertThat(records.findUnready(true)).contains("Job add-ons/work");
+
+      new ReleaseChange(inputs(""), repositories, helm, workload, kubeconfig)
+          .run("c1", new HelmWork.Change("demo", List.of(inputs("").place()), null, null, 0));
+      assertThat(server.ok("get", "configmaps,secrets", "-nadd-ons", "-oname")).isEmpty();
+
+      refuseBadCharts(charts);
+      assertThat(temporary).isEmptyDirectory();
+    } finally {
+      vertx.close();
+    }
+  }
+
+  private void crashDuringInstall(HelmRecords records) throws InterruptedException {
+    Thread install = new Thread(new FutureTask<>(() -> deploy("1.0.0", "word: first")));
+    install.start();
+    try {
+      Awaitility.await()
+          .atMost(Settings.patience())
+          .until(() -> records.findLast().isPresent() || !install.isAlive());
+    } finally {
+      install.interrupt();
+      install.join();
+    }
+    assertThat(records.findLast().map(HelmRecords.Revision::status)).contains("pending-install");
+  }
+
+  private void refuseBadCharts(ChartServer charts) throws Exception {
+    charts.publish("3.0.0", "{{ fail (print \"no use for \" .Values.word) }}");
+    charts.publish("4.0.0", "{{ range until 600 }}{{ repeat 1000000 \"x\" }}{{ end }}");
+    charts.publish("5.0.0", "{{ range until 99999 }}{{ range until 99999 }}{{ end }}{{ end }}");
+    assertThatThrownBy(() -> deploy("3.0.0", "word: sesame"))
+        .hasMessageContaining("all.yaml")
+        .hasMessageContaining("no use for [hidden]");
+    assertThatThrownBy(() -> deploy("4.0.0", "")).hasMessageContaining("384 MiB");
+    helm = new HelmProcess(temporary, 384, Duration.ofSeconds(3));
+    assertThatThrownBy(() -> deploy("5.0.0", "")).hasMessageContaining("3 s of computing");
+  }
+
+  private static ChartInputs inputs(String values) {
+    JsonNode chart =
+        Manifests.value(
+            """
+     metadata: {name: demo}
+     spec: {repoURL: "https://charts.example", chartName: demo, namespace: add-ons, valuesTemplate: "%s",
+       options: {timeout: 5m, upgrade: {maxHistory: 2}}}
+     """
+                .formatted(values),
+            Limits.DEFAULT);
+    return new ChartInputs((kind, name) -> Optional.of((ObjectNode) chart), "demo");
+  }
+
+  private int deploy(String version, String values) {
+    ChartInputs inputs = inputs(values);
+    HelmWork.Render render = new HelmWork.Render("demo", version, "", "", "salt");
+    return new ReleaseChange(inputs, repositories, helm, workload, kubeconfig)
+        .run(
+            "c1",
+            new HelmWork.Change(
+                "demo", List.of(), render, inputs.render("c1", render).digest(), 0));
+  }
+}
