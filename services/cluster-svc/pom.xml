@@ -23,4 +23,10 @@
   <build><plugins>
     <plugin><groupId>io.quarkus</groupId><artifactId>quarkus-maven-plugin</artifactId></plugin>
   </plugins></build>
+  <profiles>
+    <!-- helm-java does not recognize Linux on Arm, and not every Maven mirror has this jar. -->
+    <profile><id>helm-arm64</id><dependencies>
+      <dependency><groupId>com.marcnuri.helm-java</groupId><artifactId>linux-arm64</artifactId><version>${helm-java.version}</version></dependency>
+    </dependencies></profile>
+  </profiles>
 </project>

@@ -158,7 +158,9 @@ public record HelmProcess(Path temporary, int mebibytes, Duration processorTime)
     if (found == null) {
       throw ChartFailure.of(
           AddonReason.HelmInstallOrUpgradeFailed,
-          "this build of cluster-svc lacks " + resource + "; build it on this kind of machine");
+          "this build of cluster-svc lacks "
+              + resource
+              + "; build it on this kind of machine, and for Linux on Arm with -Phelm-arm64");
     }
     String url = found.toString();
     return Path.of(
