@@ -2,6 +2,7 @@ package io.clusterapi.maas;
 
 import io.clusterapi.http.ServiceClient;
 import io.clusterapi.loop.credential.Logins;
+import io.clusterapi.loop.proxy.ProxyEnvironment;
 import io.clusterapi.maas.cloud.MaasClient;
 import io.clusterapi.maas.cloud.MaasDrivers;
 import io.clusterapi.maas.cloud.MaasHostInventory;
@@ -14,7 +15,6 @@ import io.clusterapi.provider.check.CloudCheck;
 import io.clusterapi.provider.limit.RateLimiter;
 import io.clusterapi.provider.limit.SteadyClock;
 import io.clusterapi.provider.node.WorkloadNodes;
-import io.clusterapi.provider.proxy.ProxyEnvironment;
 import io.clusterapi.provider.secret.BootstrapData;
 import io.clusterapi.provider.service.PartDrivers;
 import io.clusterapi.workload.WorkloadClients;

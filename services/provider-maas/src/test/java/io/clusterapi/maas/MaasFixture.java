@@ -3,6 +3,7 @@ package io.clusterapi.maas;
 import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.loop.proxy.ProxyEnvironment;
 import io.clusterapi.maas.cloud.MaasClient;
 import io.clusterapi.maas.cloud.MaasDrivers;
 import io.clusterapi.maas.cloud.MaasHostInventory;
@@ -24,7 +25,6 @@ import io.clusterapi.provider.driver.HostInventory;
 import io.clusterapi.provider.driver.Inheritance;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.limit.SteadyClock;
-import io.clusterapi.provider.proxy.ProxyEnvironment;
 import io.clusterapi.provider.service.ProviderService;
 import io.clusterapi.simulator.cloud.LedgerEntry;
 import io.clusterapi.simulator.maas.MaasCloud;

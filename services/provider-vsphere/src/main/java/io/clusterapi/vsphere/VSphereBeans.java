@@ -2,13 +2,13 @@ package io.clusterapi.vsphere;
 
 import io.clusterapi.http.ServiceClient;
 import io.clusterapi.loop.persistence.ResourceStore;
+import io.clusterapi.loop.proxy.ProxyEnvironment;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.infrastructure.vsphere.VSphereClusterIdentity;
 import io.clusterapi.provider.check.CloudCheck;
 import io.clusterapi.provider.limit.RateLimiter;
 import io.clusterapi.provider.limit.SteadyClock;
-import io.clusterapi.provider.proxy.ProxyEnvironment;
 import io.clusterapi.provider.secret.BootstrapData;
 import io.clusterapi.provider.secret.KeptCredentials;
 import io.clusterapi.provider.secret.SecretValues;

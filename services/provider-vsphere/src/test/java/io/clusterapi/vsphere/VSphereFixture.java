@@ -3,6 +3,7 @@ package io.clusterapi.vsphere;
 import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
 
 import io.clusterapi.loop.credential.Origin;
+import io.clusterapi.loop.proxy.ProxyEnvironment;
 import io.clusterapi.model.core.APIEndpoint;
 import io.clusterapi.model.infrastructure.vsphere.VSphereCluster;
 import io.clusterapi.model.infrastructure.vsphere.VSphereClusterSpec;
@@ -23,7 +24,6 @@ import io.clusterapi.provider.driver.HostInventory;
 import io.clusterapi.provider.driver.Inheritance;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.limit.SteadyClock;
-import io.clusterapi.provider.proxy.ProxyEnvironment;
 import io.clusterapi.provider.secret.SecretValues;
 import io.clusterapi.provider.service.ProviderService;
 import io.clusterapi.simulator.Simulator;

@@ -1,6 +1,6 @@
 package io.clusterapi.provider.contract;
 
-import io.clusterapi.provider.proxy.ProxyEnvironment;
+import io.clusterapi.loop.proxy.ProxyEnvironment;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetServer;

@@ -18,7 +18,7 @@ import io.clusterapi.loop.operation.OperationHandler;
 import io.clusterapi.loop.operation.OperationResult;
 import io.clusterapi.loop.operation.OperationTry;
 import io.clusterapi.loop.plan.ClusterKey;
-import io.clusterapi.provider.proxy.ProxyEnvironment;
+import io.clusterapi.loop.proxy.ProxyEnvironment;
 import io.clusterapi.workload.WorkloadConnection;
 import io.clusterapi.workload.api.WorkloadException;
 import io.smallrye.mutiny.Uni;

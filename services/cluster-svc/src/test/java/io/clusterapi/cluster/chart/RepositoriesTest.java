@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterapi.certificates.CertificateAuthority;
 import io.clusterapi.certificates.Tls;
 import io.clusterapi.embedded.test.ChartServer;
-import io.clusterapi.provider.proxy.ProxyEnvironment;
+import io.clusterapi.loop.proxy.ProxyEnvironment;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.time.Instant;

@@ -7,13 +7,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterapi.loop.credential.CredentialChanges;
 import io.clusterapi.loop.credential.Logins;
+import io.clusterapi.loop.proxy.ProxyEnvironment;
 import io.clusterapi.loop.testing.LoginsInMemory;
 import io.clusterapi.model.infrastructure.azure.AzureClusterIdentity;
 import io.clusterapi.model.infrastructure.azure.AzureClusterIdentitySpec;
 import io.clusterapi.provider.contract.IdleKubeadm;
 import io.clusterapi.provider.limit.SteadyClock;
 import io.clusterapi.provider.part.Account;
-import io.clusterapi.provider.proxy.ProxyEnvironment;
 import io.clusterapi.provider.secret.KeptCredentials;
 import io.clusterapi.simulator.Simulator;
 import io.clusterapi.simulator.SimulatorSettings;

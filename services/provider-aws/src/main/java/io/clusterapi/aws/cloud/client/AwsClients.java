@@ -1,7 +1,7 @@
 package io.clusterapi.aws.cloud.client;
 
+import io.clusterapi.loop.proxy.ProxyEnvironment;
 import io.clusterapi.provider.part.Account;
-import io.clusterapi.provider.proxy.ProxyEnvironment;
 import io.clusterapi.provider.secret.KeptCredentials;
 import io.smallrye.mutiny.Uni;
 import java.net.URI;

@@ -1,7 +1,7 @@
 package io.clusterapi.aws.cloud.client;
 
-import io.clusterapi.provider.proxy.Proxy;
-import io.clusterapi.provider.proxy.ProxyEnvironment;
+import io.clusterapi.loop.proxy.Proxy;
+import io.clusterapi.loop.proxy.ProxyEnvironment;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;

@@ -4,10 +4,10 @@ import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterapi.loop.proxy.ProxyEnvironment;
 import io.clusterapi.provider.contract.LoopbackProxy;
 import io.clusterapi.provider.contract.PretendCredentials;
 import io.clusterapi.provider.part.Account;
-import io.clusterapi.provider.proxy.ProxyEnvironment;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import java.net.URI;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterapi.http.WholeAnswer;
-import io.clusterapi.provider.proxy.ProxyEnvironment;
+import io.clusterapi.loop.proxy.ProxyEnvironment;
 import io.clusterapi.provider.secret.KeptCredentials;
 import io.clusterapi.vsphere.planning.VCenterAccount;
 import io.smallrye.mutiny.Uni;

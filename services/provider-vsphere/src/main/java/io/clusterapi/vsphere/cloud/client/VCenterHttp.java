@@ -1,8 +1,8 @@
 package io.clusterapi.vsphere.cloud.client;
 
 import io.clusterapi.http.WholeAnswer;
-import io.clusterapi.provider.proxy.Proxy;
-import io.clusterapi.provider.proxy.ProxyEnvironment;
+import io.clusterapi.loop.proxy.Proxy;
+import io.clusterapi.loop.proxy.ProxyEnvironment;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

@@ -1,12 +1,12 @@
 package io.clusterapi.vsphere.cloud.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.loop.proxy.ProxyEnvironment;
 import io.clusterapi.provider.driver.LimitedCalls;
 import io.clusterapi.provider.driver.Repetition;
 import io.clusterapi.provider.limit.CallClass;
 import io.clusterapi.provider.limit.RateLimiter;
 import io.clusterapi.provider.part.Account;
-import io.clusterapi.provider.proxy.ProxyEnvironment;
 import io.clusterapi.provider.secret.KeptCredentials;
 import io.clusterapi.vsphere.planning.VCenterAccount;
 import io.smallrye.mutiny.Uni;

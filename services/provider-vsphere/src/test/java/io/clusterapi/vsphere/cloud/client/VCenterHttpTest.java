@@ -5,8 +5,8 @@ import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterapi.loop.proxy.ProxyEnvironment;
 import io.clusterapi.provider.contract.LoopbackProxy;
-import io.clusterapi.provider.proxy.ProxyEnvironment;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;

@@ -2,9 +2,9 @@ package io.clusterapi.vsphere.cloud.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.loop.proxy.ProxyEnvironment;
 import io.clusterapi.provider.contract.PretendCredentials;
 import io.clusterapi.provider.part.Account;
-import io.clusterapi.provider.proxy.ProxyEnvironment;
 import io.clusterapi.vsphere.planning.VCenterAccount;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;

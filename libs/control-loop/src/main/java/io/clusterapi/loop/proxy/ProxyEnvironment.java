@@ -1,4 +1,4 @@
-package io.clusterapi.provider.proxy;
+package io.clusterapi.loop.proxy;
 
 import java.net.URI;
 import java.util.List;

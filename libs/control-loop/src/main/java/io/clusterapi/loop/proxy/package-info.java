@@ -1,2 +1,2 @@
 /** Chooses the proxy for calls to a cloud. */
-package io.clusterapi.provider.proxy;
+package io.clusterapi.loop.proxy;

@@ -1,4 +1,4 @@
-package io.clusterapi.provider.proxy;
+package io.clusterapi.loop.proxy;
 
 import io.vertx.core.net.ProxyOptions;
 import io.vertx.core.net.ProxyType;

@@ -1,4 +1,4 @@
-package io.clusterapi.provider.proxy;
+package io.clusterapi.loop.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package io.clusterapi.provider.proxy;
+package io.clusterapi.loop.proxy;
 
 import io.netty.handler.ipfilter.IpFilterRuleType;
 import io.netty.handler.ipfilter.IpSubnetFilterRule;
