@@ -38,7 +38,7 @@ rules:
   resources: [kubeadmconfigs, kubeadmconfigtemplates, nodeadmconfigs, nodeadmconfigtemplates]
   verbs: [create, update, patch, delete, deletecollection]
 - apiGroups: [addons.cluster.x-k8s.io]
-  resources: [clusterresourcesets, clusterresourcesetbindings, helmchartproxies, helmreleaseproxies]
+  resources: [clusterresourcesets, clusterresourcesetbindings]
   verbs: [create, update, patch, delete, deletecollection]
 - apiGroups: [operations.clusterapi.io]
   resources: [snapshotstores, etcdsnapshotschedules, etcdsnapshots, etcdrestores, credentialrotations, accessgrants, deletionrequests, rolloutpolicies, maintenancewindows, upgradechecks]

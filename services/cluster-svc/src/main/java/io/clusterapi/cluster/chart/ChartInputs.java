@@ -54,6 +54,15 @@ public final class ChartInputs {
     return Mapper.valueToTree(spec.options);
   }
 
+  /**
+   * A chart may print any part of a value, so no filter makes the text safe for a Secret's values.
+   */
+  String quote(String complaint, ChartValues values) {
+    return spec.valuesFrom == null || spec.valuesFrom.isEmpty()
+        ? values.redact(complaint)
+        : "its message may quote a Secret; see helm history in the cluster, or run helm template with these values";
+  }
+
   boolean isOnce() {
     return "InstallOnce".equals(spec.reconcileStrategy);
   }

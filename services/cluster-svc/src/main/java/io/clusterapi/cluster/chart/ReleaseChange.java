@@ -107,7 +107,9 @@ public record ReleaseChange(
                         .formatted(
                             verb,
                             place,
-                            values.redact(complaint.orElse("another client has changed it")))));
+                            complaint
+                                .map(text -> inputs.quote(text, values))
+                                .orElse("another client has changed it"))));
   }
 
   private Properties chooseOptions(String verb) {
@@ -145,7 +147,8 @@ public record ReleaseChange(
     if (complaint.isPresent()) {
       throw ChartFailure.of(
           AddonReason.HelmReleaseDeletionFailed,
-          "Helm cannot uninstall release %s: %s".formatted(place, values.redact(complaint.get())));
+          "Helm cannot uninstall release %s: %s"
+              .formatted(place, inputs.quote(complaint.get(), values)));
     }
   }
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.embedded.test.ChartServer;
 import io.clusterapi.loop.plan.ClusterKey;
+import io.clusterapi.model.Mapper;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.Manifests;
 import java.io.IOException;
@@ -69,6 +70,12 @@ class ChartGuardsTest {
     values.add("a", "---\n# empty\n");
     values.add("b", "a: [sesame]");
     assertThat(values.redact("bad sesame and c2VzYW1l")).isEqualTo("bad [hidden] and [hidden]");
+    ObjectNode chart = Mapper.json().createObjectNode();
+    chart.withArray("/spec/valuesFrom").addObject().put("secretName", "values");
+    assertThat(
+            new ChartInputs((kind, name) -> Optional.of(chart), "demo").quote("bad sesam", values))
+        .doesNotContain("sesam")
+        .contains("helm history");
     assertThatThrownBy(() -> values.add("Secret c", "a: [sesame"))
         .hasMessageContaining("Secret c")
         .hasMessageNotContaining("sesame");

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.clusterapi.gateway.host.HostGroups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
+import io.clusterapi.model.addons.HelmChartProxy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,6 +53,7 @@ class HostApiComponentTest {
     Map<Boolean, List<String>> byIdentity =
         Kinds.all().stream()
             .filter(kind -> kind.namespaced() && !kind.group().isEmpty())
+            .filter(kind -> !HelmChartProxy.isHelmKind(kind.kind()))
             .collect(
                 Collectors.partitioningBy(
                     kind -> kind.kind().endsWith("Identity"),
@@ -63,6 +65,9 @@ class HostApiComponentTest {
         .noneMatch(
             resource ->
                 resource.contains("identities")
+                    // That right would also reach upstream's provider, which reads Secrets of any
+                    // namespace.
+                    || resource.startsWith("helm")
                     || resource.contains("status")
                     || resource.startsWith("*."));
     assertThat(writable("capi-admin")).containsExactlyInAnyOrderElementsOf(byIdentity.get(true));
