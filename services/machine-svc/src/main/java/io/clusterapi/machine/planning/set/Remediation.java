@@ -1,6 +1,7 @@
 package io.clusterapi.machine.planning.set;
 
 import io.clusterapi.loop.plan.Effect;
+import io.clusterapi.loop.plan.Obstacles;
 import io.clusterapi.loop.plan.PlanningScope;
 import io.clusterapi.machine.planning.machine.MachineConditions;
 import io.clusterapi.machine.planning.machine.MachineTraits;
@@ -16,6 +17,7 @@ import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachineSet;
+import io.clusterapi.planning.Activity;
 import io.clusterapi.planning.Note;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.IntOrString;
@@ -71,7 +73,7 @@ public final class Remediation {
             .flatMap(owner -> scope.snapshot().named(MachineDeployment.class, owner.getName()))
             .filter(owner -> Objects.isControlledBy(set, owner));
     if (deployment
-        .filter(owner -> !Deployments.isHeld(owner))
+        .filter(owner -> !Deployments.isHeld(owner) && !isUpgradeHeld(owner))
         .filter(owner -> !RolloutReasons.of(owner, set, scope.now()).isEmpty())
         .isPresent()) {
       marked.forEach(
@@ -180,5 +182,13 @@ public final class Remediation {
     Machine next = Mapper.copy(machine, Machine.class);
     next.getStatus().conditions = conditions;
     scope.effect(new Effect.Update(next, new Note(reason, message)));
+  }
+
+  /** No rollout removes a broken Machine while the control plane holds the new version. */
+  private boolean isUpgradeHeld(MachineDeployment owner) {
+    String declared = owner.getSpec().template.spec.version;
+    return declared != null
+        && !declared.equals(scope.object().getSpec().template.spec.version)
+        && !Obstacles.of(owner, scope.snapshot()).admit(Activity.Upgrade);
   }
 }
