@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -232,7 +233,7 @@ final class Story {
             actions.stream()
                     .mapToInt(action -> action == Action.REMEDIATE ? 1 : action.rounds * machines)
                     .sum()
-                + (site.habits.contains(Habit.BREAKS_THE_BOOT) ? 1 : 0)
+                + countFailedBoots(actions)
                 + site.adoptedHosts);
     if (!actions.contains(Action.RESTORE) && random.nextInt(4) == 0) {
       // A cluster with a readable snapshot can be brought back.
@@ -243,6 +244,12 @@ final class Story {
     assertThat(isAccepted(firstKubeconfig))
         .as("the first key works, unless it was retired")
         .isEqualTo(!actions.contains(Action.ROTATE));
+  }
+
+  /** A broken edit costs one host, and one more for each upgrade that goes out with it. */
+  private int countFailedBoots(List<Action> actions) {
+    int upgrades = site.shape.held() ? 0 : Collections.frequency(actions, Action.UPGRADE);
+    return site.habits.contains(Habit.BREAKS_THE_BOOT) ? 1 + upgrades : 0;
   }
 
   /** The holder of a leaked key does not care who signed the server's certificate. */
