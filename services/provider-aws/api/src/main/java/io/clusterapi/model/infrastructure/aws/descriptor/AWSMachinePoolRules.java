@@ -69,6 +69,9 @@ final class AWSMachinePoolRules implements Rules {
           subnets.remove(i);
         }
       }
+      if (subnets.isEmpty()) {
+        object.withObject("/spec").remove("subnets");
+      }
     }
   }
 
