@@ -174,9 +174,7 @@ final class NextBuild {
     addSource(
         "Features",
         change(
-            read(MODEL + "feature/Features.java"),
-            "BUILT_IN =\\s+new Features\\(\\s*List.of\\(",
-            "$0" + added + (Features.BUILT_IN.all().isEmpty() ? "" : ", ")));
+            read(MODEL + "feature/Features.java"), "OF_CORE =\\s+List.of\\(", "$0" + added + ", "));
   }
 
   private void addEventFields() throws IOException {
