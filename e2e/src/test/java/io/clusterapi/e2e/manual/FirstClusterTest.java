@@ -177,7 +177,8 @@ class FirstClusterTest {
   /** The plug-in is left out at first, and then its chart cannot be found. */
   private TestCluster failWithoutThePlugin(String cloud) throws Exception {
     TestCluster cluster = new TestCluster(stack, "bare", "bare-" + cloud);
-    Recipe recipe = new Recipe(cloud, cluster.namespace(), cluster.name(), Recipe.KUBERNETES, 1, 0);
+    // A control plane is available without a ready Node, as upstream's is. A worker is not.
+    Recipe recipe = new Recipe(cloud, cluster.namespace(), cluster.name(), Recipe.KUBERNETES, 1, 1);
     Map<String, String> address = Map.of(EndpointAddresses.VARIABLE, EndpointAddresses.next());
     recipe
         .bundle("complete", List.of(address, Map.of("NETWORK_PLUGIN", "none")))
