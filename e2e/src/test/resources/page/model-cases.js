@@ -119,6 +119,14 @@ test("trouble comes first, and a search takes every word and labels", () => {
   same([{}, { show: "trouble" }, { q: "aws tier=gold" }, { provider: "Azure" }, { sort: "-name" }, { sort: "constructor" }].map(shown), ["cba", "c", "a", "", "cba", "cba"]);
 });
 
+test("all kinds of a provider give it the same name", () => {
+  const named = (...kinds) => [...new Set(kinds.map((kind) => model.providerOf(kind)))];
+  same(named("AzureCluster", "AzureManagedCluster", "AzureASOManagedCluster", "AzureASOManagedClusterTemplate"), ["Azure"]);
+  same(named("AWSCluster", "AWSManagedCluster", "AWSManagedControlPlane"), ["AWS"]);
+  same(named("DockerCluster", "DevCluster"), ["Docker"]);
+  same(named("VSphereCluster", "MaasCluster", "AzureStackHCICluster", undefined), ["vSphere", "MAAS", "AzureStackHCI", ""]);
+});
+
 test("few of 3,000 rows are drawn, also after the list has shrunk", () => {
   same(model.visibleRange(3000, 40, 40_000, 800), { from: 992, to: 1028 });
   same(model.visibleRange(5, 40, 40_000, 800), { from: 0, to: 5 });

@@ -1,6 +1,7 @@
 // Sums up a cluster for the fleet. It reads the Cluster, so the fleet needs no list of Machines.
 import { isFault, isOverdue } from "./faults.js";
 import { compareText, condition, isDeleting, isPaused, isTrue, unmet } from "./objects.js";
+import { OWNERS } from "./providers.js";
 import { placeInRollout } from "./rollouts.js";
 import { cause } from "./words.js";
 
@@ -31,7 +32,8 @@ const PROVIDERS = new Map([["VSphere", "vSphere"], ["Maas", "MAAS"], ["Dev", "Do
 
 /** The provider's name, from the kind of an infrastructure cluster or of its template. */
 export function providerOf(kind = "") {
-  const name = kind.replace(/(Managed)?Cluster(Template)?$/, "");
+  const owner = OWNERS.get(kind);
+  const name = owner && kind.toLowerCase().startsWith(owner) ? kind.slice(0, owner.length) : kind.replace(/(Managed)?Cluster(Template)?$/, "");
   return PROVIDERS.get(name) ?? name;
 }
 

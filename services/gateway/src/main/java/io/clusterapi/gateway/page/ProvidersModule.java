@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.clusterapi.model.ManagedService;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.ProviderCatalog;
+import io.clusterapi.model.ProviderDescriptor;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -35,6 +36,16 @@ final class ProvidersModule {
         name -> text.append("import " + name + " from \"../providers/" + name + ".js\";\n"));
     text.append("export const PART_RULES = " + names + ".flat();\n");
     text.append("export const MANAGED = new Map(" + services + ");\n");
+    text.append("export const OWNERS = new Map(" + listOwners() + ");\n");
     return text.toString().getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** Pairs of a kind and the name of its provider. */
+  private static ArrayNode listOwners() {
+    ArrayNode owners = Mapper.json().createArrayNode();
+    for (ProviderDescriptor provider : ProviderCatalog.all()) {
+      provider.kinds().forEach(kind -> owners.addArray().add(kind.kind()).add(provider.name()));
+    }
+    return owners;
   }
 }
