@@ -28,8 +28,6 @@ public final class Lanes {
 
   /** Takes {@code ci}, or {@code all} and its options. */
   public static void main(String[] arguments) throws InterruptedException {
-    Runnable stop = () -> ProcessHandle.current().descendants().forEach(ProcessHandle::destroy);
-    Runtime.getRuntime().addShutdownHook(new Thread(stop));
     List<String> words = List.of(arguments).subList(1, arguments.length);
     if (!words.stream().allMatch(word -> word.matches("--full-size|--again|-D.+|[^-].*"))) {
       System.err.print(USAGE);
@@ -51,6 +49,7 @@ public final class Lanes {
     List<String> patterns = words.stream().filter(word -> !word.startsWith("-")).toList();
     List<String> skips = readAllowedSkips(Path.of(""));
     Run run = new Run(Path.of("target/lanes"), System.getenv("CAPI_TEST_SOURCES"), options, skips);
+    Runtime.getRuntime().addShutdownHook(new Thread(run::stop));
     Plan plan = new Plan(TestClass.findAll(Path.of("")), System.getenv("CAPI_TEST_NEWEST_JAVA"));
     List<Part> parts = ci ? plan.ci(turn) : plan.all(patterns, words.contains("--full-size"));
     List<Part> open = new ArrayList<>();

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
  * @param alone whether it needs the whole machine
  */
 record Part(String name, String command, List<TestClass> classes, boolean alone) {
-  /** Runs the command, and answers its exit code. The folder gets the log and the reports. */
-  int run(Path folder, List<String> options) throws IOException, InterruptedException {
+  /** Starts the command. The folder gets the log and the reports. */
+  Process start(Path folder, List<String> options) throws IOException {
     try (Stream<Path> earlier = Files.list(Files.createDirectories(folder))) {
       for (Path file : earlier.toList()) {
         Files.delete(file);
@@ -30,7 +30,7 @@ record Part(String name, String command, List<TestClass> classes, boolean alone)
     builder.redirectErrorStream(true).redirectOutput(folder.resolve("log").toFile());
     Process process = builder.start();
     process.getOutputStream().close();
-    return process.waitFor();
+    return process;
   }
 
   /** A part passes if this is empty. A skip or a missing report is a failure too. */

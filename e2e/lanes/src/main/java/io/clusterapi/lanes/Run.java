@@ -12,14 +12,48 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
-/**
- * Runs parts, two at a time, and remembers those that passed.
- *
- * @param sources a digest of the checkout; the result of other sources does not count
- * @param options further options for Maven
- */
-record Run(Path folder, String sources, List<String> options, List<String> allowedSkips) {
+/** Runs parts, two at a time, and remembers those that passed. */
+final class Run {
   record Outcome(int exitCode, List<TestResult> tests, List<String> failures) {}
+
+  private final Path folder;
+  private final String sources;
+  private final List<String> options;
+  private final List<String> allowedSkips;
+  private final List<Process> processes = new ArrayList<>();
+  private boolean stopped;
+
+  /**
+   * Prepares a run whose logs and reports go into the folder.
+   *
+   * @param sources a digest of the checkout; the result of other sources does not count
+   * @param options further options for Maven
+   */
+  Run(Path folder, String sources, List<String> options, List<String> allowedSkips) {
+    this.folder = folder;
+    this.sources = sources;
+    this.options = options;
+    this.allowedSkips = allowedSkips;
+  }
+
+  /** Ends the running parts. No further part starts, since it would outlive this program. */
+  synchronized void stop() {
+    stopped = true;
+    for (Process process : processes.stream().filter(Process::isAlive).toList()) {
+      List<ProcessHandle> descendants = process.descendants().toList();
+      process.destroy();
+      descendants.forEach(ProcessHandle::destroy);
+    }
+  }
+
+  private synchronized Process start(Part part, Path own) throws IOException {
+    if (stopped) {
+      throw new IOException("The run was stopped before the part " + part.name() + ".");
+    }
+    Process process = part.start(own, options);
+    processes.add(process);
+    return process;
+  }
 
   boolean hasPassed(Part part) throws IOException {
     Path file = folder.resolve(part.name()).resolve("passed");
@@ -35,10 +69,11 @@ record Run(Path folder, String sources, List<String> options, List<String> allow
     for (boolean alone : List.of(false, true)) {
       ExecutorService workers = Executors.newFixedThreadPool(alone ? 1 : 2);
       Stream<Part> some = parts.stream().filter(part -> part.alone() == alone);
-      for (Future<Outcome> outcome : some.map(part -> workers.submit(() -> run(part))).toList()) {
+      List<Future<Outcome>> pending = some.map(part -> workers.submit(() -> run(part))).toList();
+      workers.shutdown();
+      for (Future<Outcome> outcome : pending) {
         outcomes.add(outcome.get());
       }
-      workers.shutdown();
     }
     return outcomes;
   }
@@ -46,7 +81,7 @@ record Run(Path folder, String sources, List<String> options, List<String> allow
   Outcome run(Part part) throws IOException, InterruptedException {
     Path own = folder.resolve(part.name());
     long began = System.nanoTime();
-    int exitCode = part.run(own, options);
+    int exitCode = start(part, own).waitFor();
     List<TestResult> tests = TestResult.read(own);
     List<String> failures = part.judge(exitCode, tests, allowedSkips);
     System.out.printf(

@@ -5,11 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.nio.file.StandardWatchEventKinds;
+import java.nio.file.WatchService;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -79,5 +83,25 @@ class LanesTest {
     assertThat(String.join("", run.runAll(List.of(part)).get(0).failures())).isEqualTo(failure);
     assertThat(run.hasPassed(part)).isEqualTo(failure.isEmpty());
     assertThat(new Run(folder, "edited", options, List.of()).hasPassed(part)).isFalse();
+  }
+
+  @Test
+  @Timeout(30)
+  void aStoppedRunEndsItsPartAndStartsNoOther(@TempDir Path folder) throws Exception {
+    Part endless = new Part("endless", "sleep 60", List.of(), true);
+    Part next = new Part("next", "true", List.of(), true);
+    Run run = new Run(folder, "sources", List.of(), List.of());
+    FutureTask<?> task = new FutureTask<>(() -> run.runAll(List.of(endless, next)));
+    try (WatchService newFolders = folder.getFileSystem().newWatchService()) {
+      folder.register(newFolders, StandardWatchEventKinds.ENTRY_CREATE);
+      new Thread(task).start();
+      newFolders.take();
+    }
+
+    run.stop();
+
+    assertThatThrownBy(task::get).hasMessageContaining("stopped before the part next");
+    assertThat(run.hasPassed(endless)).isFalse();
+    assertThat(folder.resolve("next")).doesNotExist();
   }
 }
