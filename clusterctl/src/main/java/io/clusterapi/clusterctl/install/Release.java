@@ -82,7 +82,7 @@ public record Release(
     return objects.stream().filter(object -> ObjectId.of(object).kind().equals(kind)).toList();
   }
 
-  /** For example {@code v0.6.0}, or {@code v0.6.0 (tag nightly)}. */
+  /** For example {@code v0.7.0}, or {@code v0.7.0 (tag nightly)}. */
   String title() {
     return "v"
         + version

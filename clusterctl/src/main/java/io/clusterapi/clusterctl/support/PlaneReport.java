@@ -116,7 +116,7 @@ record PlaneReport(JsonNode answer) {
                     .map(item -> ((ObjectNode) item).put("service", nameOf(service))));
   }
 
-  /** Such as {@code 0.6.0, feature level 3}. During an upgrade the services have several. */
+  /** Such as {@code 0.7.0, feature level 3}. During an upgrade the services have several. */
   Optional<String> describeVersions() {
     String versions = distinct("version");
     String levels = distinct("featureLevel");
