@@ -3,7 +3,6 @@ package io.clusterapi.e2e;
 import static io.clusterapi.e2e.stack.ClassCluster.workers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -32,8 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Small classes and Clusters that people's own were reduced to, each with its right outcome on the
- * whole stack. They lie beside the project, in {@code capi.e2e.classes} or else {@code
- * ../shared/reports/inputs-classes}; without them this is skipped.
+ * whole stack.
  */
 @Tag("ci")
 @Simulated
@@ -43,10 +41,7 @@ class ReportedClassFilesTest {
   /** The name of the example's Cluster here. Another test has "shop" in the clouds' ledger. */
   private static final String SHOP = "reported-shop";
 
-  private static final Path INPUTS =
-      Settings.root()
-          .resolve(System.getProperty("capi.e2e.classes", "../shared/reports/inputs-classes"))
-          .normalize();
+  private static final Path INPUTS = Settings.reportedInputs("classes");
 
   private final Stack stack;
   private final List<ObjectNode> applied = new ArrayList<>();
@@ -56,7 +51,6 @@ class ReportedClassFilesTest {
   }
 
   static List<String> files() throws IOException {
-    assumeTrue(Files.isDirectory(INPUTS), "there is no folder " + INPUTS);
     try (Stream<Path> files = Files.list(INPUTS)) {
       return files.map(file -> file.getFileName().toString()).sorted().toList();
     }

@@ -6,7 +6,6 @@ import static io.clusterapi.e2e.stack.TestCluster.CONTROL_PLANE;
 import static io.clusterapi.e2e.stack.TestCluster.CORE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -38,10 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("ci")
 @Simulated
 class ReportedProviderFilesTest {
-  private static final Path INPUTS =
-      Settings.root()
-          .resolve(System.getProperty("capi.e2e.people", "../shared/reports/inputs-people"))
-          .normalize();
+  private static final Path INPUTS = Settings.reportedInputs("providers");
   private static final String REGION = "eu-central-1";
   private static final String PLANE = "AWSManagedControlPlane";
 
@@ -56,7 +52,6 @@ class ReportedProviderFilesTest {
   }
 
   static List<String> files() throws IOException {
-    assumeTrue(Files.isDirectory(INPUTS), "there is no folder " + INPUTS);
     try (Stream<Path> files = Files.list(INPUTS)) {
       return files.map(file -> file.getFileName().toString()).sorted().toList();
     }

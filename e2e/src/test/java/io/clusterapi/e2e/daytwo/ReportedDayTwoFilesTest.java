@@ -5,7 +5,6 @@ import static io.clusterapi.e2e.stack.TestCluster.CORE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -49,10 +48,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("ci")
 @Simulated
 class ReportedDayTwoFilesTest {
-  private static final Path INPUTS =
-      Settings.root()
-          .resolve(System.getProperty("capi.e2e.day-two", "../shared/reports/inputs-day-two"))
-          .normalize();
+  private static final Path INPUTS = Settings.reportedInputs("day-two");
   private static final String VSPHERE = "infrastructure.cluster.x-k8s.io/v1beta2";
   private static final String DEPLOYMENT = "MachineDeployment";
   private static final String SNAPSHOT = "EtcdSnapshot";
@@ -76,7 +72,6 @@ class ReportedDayTwoFilesTest {
   }
 
   static List<String> files() throws IOException {
-    assumeTrue(Files.isDirectory(INPUTS), "there is no folder " + INPUTS);
     try (Stream<Path> files = Files.list(INPUTS)) {
       return files.map(file -> file.getFileName().toString()).sorted().toList();
     }

@@ -5,7 +5,6 @@ import static io.clusterapi.e2e.stack.TestCluster.CONTROL_PLANE;
 import static io.clusterapi.e2e.stack.TestCluster.CORE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -42,10 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("ci")
 @Simulated
 class ReportedNetworkFilesTest {
-  private static final Path INPUTS =
-      Settings.root()
-          .resolve(System.getProperty("capi.e2e.networks", "../shared/reports/inputs-networks"))
-          .normalize();
+  private static final Path INPUTS = Settings.reportedInputs("networks");
   private static final String AZURE = "infrastructure.cluster.x-k8s.io/v1beta1";
 
   /** Holds the port of a proxy that does not listen. */
@@ -64,7 +60,6 @@ class ReportedNetworkFilesTest {
 
   @BeforeAll
   static void start(@TempDir Path state) throws IOException {
-    assumeTrue(Files.isDirectory(INPUTS), "there is no folder " + INPUTS);
     deadProxy = new Socket();
     deadProxy.bind(new InetSocketAddress("127.0.0.1", 0));
     stack =

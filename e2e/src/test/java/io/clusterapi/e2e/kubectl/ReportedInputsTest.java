@@ -7,15 +7,13 @@ import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Stack;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Small manifests that people's own were reduced to, applied by kubectl as they are. They lie
- * beside the project, in {@code ../shared/reports/inputs}; without them this is skipped.
+ * Small manifests that people's own were reduced to, applied by kubectl as they are.
  */
 @Tag("ci")
 @OnTheStack
@@ -23,7 +21,7 @@ class ReportedInputsTest {
   private static final String NAMESPACE = "reports";
 
   private final Stack stack;
-  private final Path inputs = Settings.root().resolve("../shared/reports/inputs").normalize();
+  private final Path inputs = Settings.reportedInputs("kubectl");
   private Kubectl kubectl;
   @TempDir private Path folder;
 
@@ -33,7 +31,6 @@ class ReportedInputsTest {
 
   @BeforeEach
   void find() {
-    Assumptions.assumeTrue(Files.isDirectory(inputs), "there is no folder " + inputs);
     kubectl = Kubectl.orSkip(folder, stack.local().kubeconfig());
   }
 

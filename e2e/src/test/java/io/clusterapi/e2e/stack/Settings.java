@@ -111,6 +111,11 @@ public final class Settings {
     return keys;
   }
 
+  /** A directory of small inputs. The first comment of each file states its right outcome. */
+  public static Path reportedInputs(String subject) {
+    return root().resolve("e2e/src/test/resources/reported").resolve(subject);
+  }
+
   /**
    * Upstream's manifests, which lie next to the project: {@code capi.e2e.manifests}, else {@code
    * ../shared/manifests/upstream}.

@@ -2,7 +2,6 @@ package io.clusterapi.topology.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
@@ -18,18 +17,16 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Small classes that people's own were reduced to. They lie beside the project, in {@code
- * ../shared/reports/inputs-classes}; without them this is skipped.
+ * Small classes that people's own were reduced to.
  */
 class ReportedClassesTest {
-  private static final Path INPUTS = Path.of("../../../shared/reports/inputs-classes");
+  private static final Path INPUTS = Path.of("../../e2e/src/test/resources/reported/classes");
 
   /** It has no class. The tests of provider-azure cover clusters that share a resource group. */
   private static final String AZURE = "azure-shared-resource-group.yaml";
 
   @TestFactory
   Stream<DynamicTest> eachFileHasItsRightOutcome() throws IOException {
-    assumeTrue(Files.isDirectory(INPUTS));
     try (Stream<Path> files = Files.list(INPUTS)) {
       return files
           .map(file -> file.getFileName().toString())
