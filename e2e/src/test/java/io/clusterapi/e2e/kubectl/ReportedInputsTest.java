@@ -5,16 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Stack;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Small manifests that people's own were reduced to, applied by kubectl as they are.
- */
+/** Small manifests that people's own were reduced to, applied by kubectl as they are. */
 @Tag("ci")
 @OnTheStack
 class ReportedInputsTest {

@@ -16,9 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/**
- * Small classes that people's own were reduced to.
- */
+/** Small classes that people's own were reduced to. */
 class ReportedClassesTest {
   private static final Path INPUTS = Path.of("../../e2e/src/test/resources/reported/classes");
 
