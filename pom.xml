@@ -62,7 +62,18 @@
     <!-- Services load their classes through the JDK's own loader, the only one whose classes a class-data
          archive can hold: a start takes 0.86 s instead of 2.0 s. -->
     <quarkus.package.jar.type>aot-jar</quarkus.package.jar.type>
+    <!-- These libraries read input from the network, and have newer fixes than Quarkus' BOM.
+         Remove each override when Quarkus catches up. -->
+    <netty.version>4.1.141.Final</netty.version>
+    <vertx.version>4.5.36</vertx.version>
+    <jackson.version>2.21.9</jackson.version>
+    <postgresql-jdbc.version>42.7.15</postgresql-jdbc.version>
+    <scram.version>3.4</scram.version>
+    <lz4.version>1.14.1</lz4.version>
+    <snappy.version>1.1.10.12</snappy.version>
+    <jose4j.version>0.9.7</jose4j.version>
     <kafka.version>4.1.2</kafka.version>
+    <!-- Avro 1.12.2 rejects generated classes unless the JVM trusts them, which breaks the programs that use capi-schemas. -->
     <avro.version>1.12.1</avro.version>
     <!-- Newer than the version in Quarkus' BOM, with which workload-client cannot share one HTTP/2 connection. -->
     <fabric8.version>7.6.1</fabric8.version>
@@ -77,7 +88,7 @@
     <!-- AWS's service models, by which the simulator checks requests in tests. -->
     <aws-models.version>1.12.797</aws-models.version>
     <woodstox.version>7.3.0</woodstox.version>
-    <bouncycastle.version>1.84</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <tink.version>1.24.0</tink.version>
     <corretto-crypto.version>2.5.0</corretto-crypto.version>
     <!-- Its native part, by the machine that builds; the profiles at the end choose. -->
@@ -164,6 +175,21 @@
 
   <dependencyManagement>
     <dependencies>
+      <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId><version>${vertx.version}</version></dependency>
+      <dependency><groupId>io.vertx</groupId><artifactId>vertx-web</artifactId><version>${vertx.version}</version></dependency>
+      <dependency><groupId>io.vertx</groupId><artifactId>vertx-web-client</artifactId><version>${vertx.version}</version></dependency>
+      <dependency><groupId>io.vertx</groupId><artifactId>vertx-web-common</artifactId><version>${vertx.version}</version></dependency>
+      <dependency><groupId>io.vertx</groupId><artifactId>vertx-auth-common</artifactId><version>${vertx.version}</version></dependency>
+      <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${postgresql-jdbc.version}</version></dependency>
+      <dependency><groupId>com.ongres.scram</groupId><artifactId>scram-client</artifactId><version>${scram.version}</version></dependency>
+      <dependency><groupId>com.ongres.scram</groupId><artifactId>scram-common</artifactId><version>${scram.version}</version></dependency>
+      <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>${lz4.version}</version></dependency>
+      <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>${snappy.version}</version></dependency>
+      <dependency><groupId>org.bitbucket.b_c</groupId><artifactId>jose4j</artifactId><version>${jose4j.version}</version></dependency>
+      <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
+      <dependency><groupId>org.bouncycastle</groupId><artifactId>bcutil-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency>
         <groupId>io.fabric8</groupId>
         <artifactId>kubernetes-client-bom</artifactId>
