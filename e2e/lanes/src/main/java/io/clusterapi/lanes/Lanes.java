@@ -47,7 +47,9 @@ public final class Lanes {
     List<String> options = new ArrayList<>(List.of("-Dtest.turn=" + turn));
     words.stream().filter(word -> word.startsWith("-D")).forEach(options::add);
     List<String> patterns = words.stream().filter(word -> !word.startsWith("-")).toList();
-    List<String> skips = readAllowedSkips(Path.of(""));
+    List<AllowedSkip> allowed =
+        AllowedSkip.readAll(Path.of(""), Files.isDirectory(Path.of("../shared")));
+    List<String> skips = allowed.stream().map(AllowedSkip::test).toList();
     Run run = new Run(Path.of("target/lanes"), System.getenv("CAPI_TEST_SOURCES"), options, skips);
     Runtime.getRuntime().addShutdownHook(new Thread(run::stop));
     Plan plan = new Plan(TestClass.findAll(Path.of("")), System.getenv("CAPI_TEST_NEWEST_JAVA"));
@@ -77,14 +79,24 @@ public final class Lanes {
       printClasses("ci", leftOut);
       printClasses("long", plan.classes());
     }
+    if (patterns.isEmpty()) {
+      System.out.println(
+          "Not checked, because the input is not part of the project (see e2e/README.md):");
+      findUnchecked(allowed, outcomes.stream().flatMap(one -> one.tests().stream()).toList())
+          .forEach(skip -> System.out.printf("  %s %s%n", skip.test(), skip.reason()));
+    }
     return summarize(outcomes);
   }
 
-  static List<String> readAllowedSkips(Path root) throws IOException {
-    List<String> lines = Files.readAllLines(root.resolve(".ci/allowed-skips.txt"));
-    return lines.stream()
-        .filter(line -> line.matches("\\w.*"))
-        .map(line -> line.split(" ")[0])
+  /** Those of the allowed skips that did not run, or ran only in part. */
+  static List<AllowedSkip> findUnchecked(List<AllowedSkip> allowed, List<TestResult> tests) {
+    return allowed.stream()
+        .filter(
+            skip -> {
+              List<TestResult> own =
+                  tests.stream().filter(test -> test.isNamedBy(skip.test())).toList();
+              return own.isEmpty() || own.stream().anyMatch(test -> test.state() == State.SKIPPED);
+            })
         .toList();
   }
 

@@ -38,7 +38,7 @@ record Part(String name, String command, List<TestClass> classes, boolean alone)
     List<String> failures = new ArrayList<>();
     for (TestResult test : tests) {
       String fullName = test.testClass() + "#" + test.method();
-      boolean maySkip = allowedSkips.contains(test.testClass()) || allowedSkips.contains(fullName);
+      boolean maySkip = allowedSkips.stream().anyMatch(test::isNamedBy);
       if (test.state() == State.FAILED || (test.state() == State.SKIPPED && !maySkip)) {
         failures.add("%s %s: %s".formatted(test.state(), fullName, test.message()));
       }

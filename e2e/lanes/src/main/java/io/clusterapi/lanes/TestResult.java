@@ -28,6 +28,11 @@ record TestResult(String testClass, String method, State state, String message) 
     SKIPPED
   }
 
+  /** Takes a class, or {@code CLASS#METHOD}. */
+  boolean isNamedBy(String name) {
+    return name.equals(testClass) || name.equals(testClass + "#" + method);
+  }
+
   /** Reads all reports in a folder. */
   static List<TestResult> read(Path folder) throws IOException {
     List<TestResult> results = new ArrayList<>();

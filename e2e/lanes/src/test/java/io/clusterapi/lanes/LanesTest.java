@@ -36,7 +36,27 @@ class LanesTest {
         .map(TestClass::name)
         .doesNotHaveDuplicates()
         .allMatch(name -> name.endsWith("Test"))
-        .containsAll(Lanes.readAllowedSkips(ROOT).stream().map(row -> row.split("#")[0]).toList());
+        .containsAll(
+            AllowedSkip.readAll(ROOT, false).stream()
+                .map(skip -> skip.test().split("#")[0])
+                .toList());
+  }
+
+  @Test
+  void theReleasedStoresMayBeSkippedOnlyWithoutTheSharedDirectoryAndAreThenListed()
+      throws IOException {
+    String stores = "e2e.ReleasedStoreTest";
+    List<AllowedSkip> allowed = AllowedSkip.readAll(ROOT, false);
+    TestResult skipped = new TestResult(stores, "one", TestResult.State.SKIPPED, "");
+    TestResult passed = new TestResult(stores, "two", TestResult.State.PASSED, "");
+
+    assertThat(AllowedSkip.readAll(ROOT, true)).map(AllowedSkip::test).doesNotContain(stores);
+    assertThat(Lanes.findUnchecked(allowed, List.of(passed, skipped)))
+        .map(AllowedSkip::test)
+        .contains(stores);
+    assertThat(Lanes.findUnchecked(allowed, List.of(passed)))
+        .map(AllowedSkip::test)
+        .doesNotContain(stores);
   }
 
   @Test
