@@ -43,10 +43,15 @@ public final class Installer {
       Credentials credentials,
       boolean wait) {
     Optional<Inventory> found = store.find();
-    Release release =
+    Release rendered =
         Release.render(
             version,
             options.apply(found.map(known -> known.choicesFor(version)).orElse(Choices.DEFAULT)));
+    Release release =
+        found
+            .filter(known -> !known.deleted())
+            .map(known -> rendered.keepingServersOf(known.release()))
+            .orElse(rendered);
     Choices choices = release.choices();
     found.ifPresent(known -> refuseConflicts(known, release));
     ForeignProviders others = new ForeignProviders(host);

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.kustomize.Kustomization;
 import io.clusterapi.model.LeftVersions;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** The objects of one version of the management plane, with the user's choices applied. */
@@ -46,6 +48,34 @@ public record Release(
       }
     }
     return release;
+  }
+
+  /**
+   * This release with the versions of Kafka and PostgreSQL that are installed. Another version
+   * would restart the only server, and its image may be missing from a mirror.
+   */
+  Release keepingServersOf(Release installed) {
+    Release kept =
+        new Release(version, choices, format, objects.stream().map(ObjectNode::deepCopy).toList());
+    Map<String, String> tags = new HashMap<>();
+    installed
+        .serverContainers()
+        .forEach(
+            server ->
+                tags.put(
+                    server.path("name").asText(),
+                    server.path("image").asText().replaceFirst(".*:", "")));
+    for (ObjectNode server : kept.serverContainers()) {
+      String tag = tags.get(server.path("name").asText());
+      if (tag != null) {
+        server.put("image", server.path("image").asText().replaceFirst("[^:]*$", tag));
+      }
+    }
+    return kept;
+  }
+
+  private List<ObjectNode> serverContainers() {
+    return containers(ofKind("StatefulSet")).toList();
   }
 
   /** The {@code group/version} of an APIService. */

@@ -84,11 +84,14 @@ public final class Remover {
     Choices choices = known.release().choices();
     Release rest =
         Release.render(
-            version,
-            ChoicesBuilder.builder(choices)
-                .providers(
-                    choices.providers().stream().filter(name -> !providers.contains(name)).toList())
-                .build());
+                version,
+                ChoicesBuilder.builder(choices)
+                    .providers(
+                        choices.providers().stream()
+                            .filter(name -> !providers.contains(name))
+                            .toList())
+                    .build())
+            .keepingServersOf(known.release());
     if (!rest.samePrograms(known.release())) {
       throw Text.failure(
           "The cluster runs %s, and this clusterctl is of another build, v%s."

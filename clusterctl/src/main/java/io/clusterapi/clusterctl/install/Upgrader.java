@@ -37,8 +37,8 @@ public final class Upgrader {
   }
 
   /** Prints the changes that {@link #apply} would make. */
-  public void plan(String version, UnaryOperator<Choices> options) {
-    target(version, options)
+  public void plan(String version, UnaryOperator<Choices> options, boolean withServers) {
+    target(version, options, withServers)
         .ifPresent(
             next -> {
               host.say("Steps:");
@@ -64,10 +64,12 @@ public final class Upgrader {
   /**
    * Upgrades, or finishes an upgrade. After a failure it goes back where the data allows it.
    *
+   * @param withServers whether the evaluation servers get the versions of this release too
    * @param keepLevel whether the feature level stays, so that nothing can stand in a rollback's way
    */
-  public void apply(String version, UnaryOperator<Choices> options, boolean keepLevel) {
-    target(version, options).ifPresent(this::upgradeTo);
+  public void apply(
+      String version, UnaryOperator<Choices> options, boolean withServers, boolean keepLevel) {
+    target(version, options, withServers).ifPresent(this::upgradeTo);
     int newest = store.current().release().format().featureLevel();
     if (!keepLevel && newest > Features.FIRST_LEVEL) {
       host.say("The feature level is %d.".formatted(level.set(newest, false).level()));
@@ -141,10 +143,17 @@ public final class Upgrader {
   }
 
   /** Prints the changes, and returns the release to go to; empty when it is installed. */
-  private Optional<Release> target(String version, UnaryOperator<Choices> options) {
+  private Optional<Release> target(
+      String version, UnaryOperator<Choices> options, boolean withServers) {
     Inventory known = installed();
-    Release next = Release.render(version, options.apply(known.choicesFor(version)));
+    Release newest = Release.render(version, options.apply(known.choicesFor(version)));
+    Release next = withServers ? newest : newest.keepingServersOf(known.release());
     known.refuseOlder(next);
+    if (!next.equals(newest)) {
+      host.say(
+          "Kafka and PostgreSQL keep their versions. To restart them as %s, add --upgrade-servers."
+              .formatted(String.join(" and ", Release.images(newest.ofKind("StatefulSet")))));
+    }
     if (known.upgrading()) {
       host.say("An earlier upgrade has not ended.");
     } else if (next.equals(known.release())) {

@@ -104,6 +104,33 @@ class ManifestsTest {
   }
 
   @Test
+  void theServersImagesHaveTheVersionsOfTheBuild() throws IOException {
+    String kafka = "apache/kafka:" + readVersion("kafka");
+    String postgres =
+        "postgres:" + readVersion("embedded-postgres-binaries").replaceFirst("\\.\\d+$", "");
+    List<String> images = new ArrayList<>();
+    everyContainer((rendering, pod, container) -> images.add(container.path("image").asText()));
+
+    assertThat(images)
+        .filteredOn(image -> image.matches(".*(kafka|postgres):.*"))
+        .containsOnly(kafka, postgres);
+    assertThat(
+            MANIFESTS.resolve(
+                "../embedded/src/main/java/io/clusterapi/embedded/test/ContainerServers.java"))
+        .content()
+        .contains('"' + kafka + '"', '"' + postgres + '"');
+  }
+
+  private static String readVersion(String name) throws IOException {
+    return Pattern.compile("<" + name + "\\.version>(.*?)<")
+        .matcher(Files.readString(MANIFESTS.resolve("../../pom.xml")))
+        .results()
+        .findFirst()
+        .orElseThrow()
+        .group(1);
+  }
+
+  @Test
   void givesAllServicesTheSameCredentialsOfTheServers() {
     for (Rendering rendering : ALL) {
       for (String server : List.of("kafka", "postgres")) {

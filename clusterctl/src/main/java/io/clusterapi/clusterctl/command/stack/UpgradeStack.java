@@ -12,6 +12,8 @@ import picocli.CommandLine.Parameters;
 /** The commands that upgrade the management plane. */
 public final class UpgradeStack {
   private static final String CONTRACT = "v1beta2";
+  private static final String SERVERS =
+      "Also upgrades the evaluation servers of Kafka and PostgreSQL. The management API pauses while they restart.";
   private static final String FORCE =
       "Goes on although objects use the higher feature level. They keep their fields, but an older version ignores them.";
 
@@ -30,13 +32,16 @@ public final class UpgradeStack {
     @Mixin private HostOptions host;
     @Mixin private ReleaseOptions release;
 
+    @Option(names = "--upgrade-servers", description = SERVERS)
+    private boolean withServers;
+
     Plan(Terminal terminal) {
       this.terminal = terminal;
     }
 
     @Override
     public void run() {
-      new Upgrader(host.connect(terminal)).plan(Version.read(), release::over);
+      new Upgrader(host.connect(terminal)).plan(Version.read(), release::over, withServers);
     }
   }
 
@@ -70,6 +75,9 @@ public final class UpgradeStack {
         description = "Leaves new kinds and fields switched off until clusterctl upgrade level.")
     private boolean keepLevel;
 
+    @Option(names = "--upgrade-servers", description = SERVERS)
+    private boolean withServers;
+
     Apply(Terminal terminal) {
       this.terminal = terminal;
     }
@@ -82,7 +90,8 @@ public final class UpgradeStack {
             "Leave the option out.");
       }
       providers.check();
-      new Upgrader(host.connect(terminal)).apply(Version.read(), release::over, keepLevel);
+      new Upgrader(host.connect(terminal))
+          .apply(Version.read(), release::over, withServers, keepLevel);
     }
   }
 

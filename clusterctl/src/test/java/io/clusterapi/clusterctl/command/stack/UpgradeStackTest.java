@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.install.DataFormat;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -80,6 +81,27 @@ class UpgradeStackTest extends HostClusterTest {
 
     ok("upgrade rollback");
     assertThat(server.level).isOne();
+  }
+
+  @Test
+  void theServersKeepTheirVersionsUntilTheUserAsks() {
+    String postgres = DEPLOYMENTS.replace("deployments", "statefulsets") + "postgres";
+    ok("init --image-tag old");
+    String newest = server.object(postgres).findValue("image").asText();
+    editInventory(text -> text.replace(newest, "postgres:18.0"));
+
+    for (String line :
+        List.of(
+            "upgrade apply --image-tag next", "init -i maas", "delete -i maas", "upgrade apply")) {
+      ok(line);
+      assertThat(server.object(postgres).findValue("image").asText())
+          .as(line)
+          .isEqualTo("postgres:18.0");
+    }
+    assertThat(out.toString()).contains(newest, "--upgrade-servers");
+
+    ok("upgrade apply --upgrade-servers");
+    assertThat(server.object(postgres).findValue("image").asText()).isEqualTo(newest);
   }
 
   @Test
