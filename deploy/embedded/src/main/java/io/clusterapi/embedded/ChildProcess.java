@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +17,6 @@ import java.util.stream.Stream;
 
 /** A server process that we started, with its log file and its record on disk. */
 public final class ChildProcess implements Running {
-  private static final long LOG_KEPT_BYTES = 8L << 20;
   private static final Duration KILLED_WITHIN = Duration.ofSeconds(20);
   private static final Duration ASK_AGAIN = Duration.ofMillis(30);
 
@@ -43,7 +41,7 @@ public final class ChildProcess implements Running {
     List<String> command = new ArrayList<>(OwnSession.prefix());
     command.addAll(settings.command());
     try {
-      rotate(settings.logFile());
+      Files.createDirectories(settings.logFile().toAbsolutePath().getParent());
       ProcessBuilder builder =
           new ProcessBuilder(command)
               .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
@@ -270,16 +268,6 @@ public final class ChildProcess implements Running {
       Files.deleteIfExists(file);
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot remove the process record " + file, e);
-    }
-  }
-
-  private static void rotate(Path logFile) throws IOException {
-    Files.createDirectories(logFile.toAbsolutePath().getParent());
-    if (Files.exists(logFile) && Files.size(logFile) > LOG_KEPT_BYTES) {
-      Files.move(
-          logFile,
-          logFile.resolveSibling(logFile.getFileName() + ".1"),
-          StandardCopyOption.REPLACE_EXISTING);
     }
   }
 }

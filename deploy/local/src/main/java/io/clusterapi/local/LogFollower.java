@@ -56,7 +56,7 @@ public final class LogFollower {
       return;
     }
     try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "r")) {
-      // A log that is too long is renamed when its component starts, and the new one starts at 0.
+      // A rotation empties the file.
       long from = told.get(component) > open.length() ? 0 : told.get(component);
       byte[] fresh = new byte[(int) Math.min(open.length() - from, 1 << 20)];
       open.seek(from);

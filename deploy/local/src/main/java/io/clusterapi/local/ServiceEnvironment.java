@@ -32,6 +32,7 @@ final class ServiceEnvironment {
     keys.put("capi.pki.key-pool-size", "5");
     // All services of the stack stop before a new version starts, and a rollback restores a copy.
     keys.put("capi.feature-level.raise-at-start", "true");
+    keys.put("capi.log.rotated-directory", state.logs().toString());
     keys.put("capi.postgres.username", "capi");
     keys.put("capi.postgres.password", ManagementPki.secret(state.postgresPassword()));
     keys.put("capi.http.port", Integer.toString(port(options, service)));
@@ -55,6 +56,7 @@ final class ServiceEnvironment {
       other.addressKey().ifPresent(key -> keys.put(key, addresses(options, other)));
     }
     if (service == Component.GATEWAY) {
+      keys.put("capi.disk.directory", state.root().toString());
       keys.put("capi.gateway.tls.certificate", pki.gatewayCertificate().toString());
       keys.put("capi.gateway.tls.key", pki.gatewayKey().toString());
       keys.put("capi.gateway.client-ca", pki.authorityCertificate().toString());

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
@@ -97,7 +98,11 @@ public final class Plane implements Launcher {
   @Override
   public Running start(Component component, Map<String, String> settings) {
     LockSupport.parkNanos(START.toNanos());
-    VirtualProcess process = simulation.scheduler().newProcess(component.id(), settings);
+    // A run must not depend on the machine's disk, and its checks read the whole logs.
+    Map<String, String> environment = new TreeMap<>(settings);
+    environment.remove("CAPI_DISK_DIRECTORY");
+    environment.remove("CAPI_LOG_ROTATED_DIRECTORY");
+    VirtualProcess process = simulation.scheduler().newProcess(component.id(), environment);
     processes.put(component.id(), process);
     Logs.direct(process, options.state().log(component), simulation.account());
     Started started = new Started(component, process);

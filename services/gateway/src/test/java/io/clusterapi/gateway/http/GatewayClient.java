@@ -98,11 +98,33 @@ final class GatewayClient implements AutoCloseable {
         url, new HttpClientOptions().setUseAlpn(true).setProtocolVersion(HttpVersion.HTTP_2));
   }
 
+  /** Sends a read, and cancels it before its answer. */
+  void cancelUnanswered(String path) {
+    client
+        .request(options("GET", path, ADMIN))
+        .compose(
+            request ->
+                request
+                    .exceptionHandler(cancelled -> {})
+                    .end()
+                    .map(
+                        sent -> {
+                          request
+                              .response()
+                              .onSuccess(early -> early.exceptionHandler(cancelled -> {}));
+                          return request.reset();
+                        }))
+        .toCompletionStage()
+        .toCompletableFuture()
+        .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
+        .join();
+  }
+
   /** Opens a watch and cancels it. Returns the connection that carried it. */
   HttpConnection cancelWatch(String path, String authorization) {
     return client
         .request(options("GET", path, authorization))
-        .compose(request -> request.send())
+        .compose(request -> request.exceptionHandler(cancelled -> {}).send())
         .map(
             answer -> {
               answer.exceptionHandler(cancelled -> {});
@@ -179,11 +201,26 @@ final class GatewayClient implements AutoCloseable {
     return lines;
   }
 
+  /** Sends a read, and leaves the body of its answer unread. */
+  HttpClientResponse openPaused(String path, String authorization) {
+    return client
+        .request(options("GET", path, authorization))
+        .compose(request -> request.send().map(HttpClientResponse::pause))
+        .toCompletionStage()
+        .toCompletableFuture()
+        .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
+        .join();
+  }
+
   /** Opens a watch, and returns its end. That fails if the stream is cut. */
   CompletableFuture<Buffer> openWatch(String path) {
+    return openWatch(path, ADMIN);
+  }
+
+  CompletableFuture<Buffer> openWatch(String path, String authorization, String... headers) {
     CompletableFuture<Buffer> end = new CompletableFuture<>();
     client
-        .request(options("GET", path, ADMIN))
+        .request(options("GET", path, authorization, headers))
         .compose(
             request ->
                 request
@@ -203,6 +240,10 @@ final class GatewayClient implements AutoCloseable {
 
   /** Watches by WebSocket as a dashboard does, and returns the messages as they come. */
   List<JsonNode> watchBySocket(String path, String authorization, String origin) {
+    return watchBySocket(path, authorization, origin, () -> {});
+  }
+
+  List<JsonNode> watchBySocket(String path, String authorization, String origin, Runnable onClose) {
     RequestOptions plain = options("GET", path, authorization, "Origin", origin);
     WebSocketConnectOptions options =
         new WebSocketConnectOptions().setAbsoluteURI(url.replace("https", "wss") + path);
@@ -210,6 +251,7 @@ final class GatewayClient implements AutoCloseable {
     List<JsonNode> messages = new CopyOnWriteArrayList<>();
     sockets
         .webSocket()
+        .closeHandler(closed -> onClose.run())
         .textMessageHandler(text -> messages.add(json(Buffer.buffer(text))))
         .connect(options)
         .toCompletionStage()

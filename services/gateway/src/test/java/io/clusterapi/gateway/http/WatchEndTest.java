@@ -21,8 +21,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.Handler;
+import java.util.logging.Level;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+import java.util.logging.StreamHandler;
 import java.util.stream.Stream;
+import org.eclipse.microprofile.config.ConfigProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +61,46 @@ class WatchEndTest {
       gateway.service(Owner.CONTROLPLANE).close();
 
       assertThat(next).succeedsWithin(PATIENCE);
+    }
+  }
+
+  @Test
+  void aClientThatDisconnectsCausesNoErrorInTheLog(@TempDir Path folder) {
+    List<String> errors = new CopyOnWriteArrayList<>();
+    Handler recorder =
+        new StreamHandler() {
+          @Override
+          public synchronized void publish(LogRecord entry) {
+            if (entry.getLevel().intValue() >= Level.SEVERE.intValue()
+                && !isTurnedOff(entry.getLoggerName())) {
+              errors.add(entry.getLoggerName() + ": " + entry.getMessage());
+            }
+          }
+        };
+    Logger.getLogger("").addHandler(recorder);
+    try (GatewayServer gateway = new GatewayServer(folder, List.of(Owner.CONTROLPLANE));
+        GatewayClient plain = new GatewayClient(gateway);
+        GatewayClient multiplexed = GatewayClient.overHttp2(gateway.url())) {
+      String maps = "/api/v1/namespaces/default/configmaps";
+      for (int i = 0; i < 12; i++) {
+        plain.post(
+            maps,
+            "{\"metadata\":{\"name\":\"m%d\"},\"data\":{\"a\":\"%s\"}}"
+                .formatted(i, "x".repeat(900_000)));
+      }
+      for (String path :
+          List.of(maps, CONFIG_MAPS, "/api/v1/events?watch=true", "/api/v1/secrets?watch=true")) {
+        plain.cancelWatch(path, GatewayClient.ADMIN);
+        multiplexed.cancelWatch(path, GatewayClient.ADMIN);
+        plain.cancelUnanswered(path);
+        multiplexed.cancelUnanswered(path);
+      }
+
+      assertThat(plain.openWatch("/api/v1/secrets?watch=true&timeoutSeconds=1"))
+          .succeedsWithin(PATIENCE);
+      assertThat(errors).isEmpty();
+    } finally {
+      Logger.getLogger("").removeHandler(recorder);
     }
   }
 
@@ -90,6 +137,14 @@ class WatchEndTest {
     } finally {
       finish(vertx.close());
     }
+  }
+
+  /** Quarkus applies these levels to the real gateway. */
+  private static boolean isTurnedOff(String category) {
+    return ConfigProvider.getConfig()
+        .getOptionalValue("quarkus.log.category.\"" + category + "\".level", String.class)
+        .filter("OFF"::equals)
+        .isPresent();
   }
 
   private static <T> T finish(Future<T> work) {
