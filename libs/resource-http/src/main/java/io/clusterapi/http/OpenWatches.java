@@ -3,6 +3,7 @@ package io.clusterapi.http;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerResponse;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -19,7 +20,8 @@ public final class OpenWatches {
   /** A client that does not read must not delay the stop. */
   private static final Duration PATIENCE = Duration.ofSeconds(1);
 
-  private final Map<Object, Supplier<CompletableFuture<?>>> open = new ConcurrentHashMap<>();
+  private final Map<HttpServerResponse, Supplier<CompletableFuture<?>>> open =
+      new ConcurrentHashMap<>();
 
   /**
    * Adds a watch. Call it on the event loop of the watch.
@@ -27,17 +29,28 @@ public final class OpenWatches {
    * @param end ends the response, and is called on that event loop
    * @return removes the watch; call it when the watch has ended
    */
-  public Runnable register(Supplier<Future<?>> end) {
+  public Runnable register(HttpServerResponse response, Supplier<Future<?>> end) {
     Context context = Vertx.currentContext();
-    Object key = new Object();
     open.put(
-        key,
+        response,
         () -> {
           CompletableFuture<Void> sent = new CompletableFuture<>();
           context.runOnContext(now -> end.get().onComplete(done -> sent.complete(null)));
           return sent;
         });
-    return () -> open.remove(key);
+    return () -> open.remove(response);
+  }
+
+  public boolean contains(HttpServerResponse response) {
+    return open.containsKey(response);
+  }
+
+  /** Begins to end one watch, if it is still open. */
+  public void end(HttpServerResponse response) {
+    Supplier<CompletableFuture<?>> end = open.get(response);
+    if (end != null) {
+      var unused = end.get();
+    }
   }
 
   /**

@@ -71,7 +71,7 @@ final class EventWatchStream {
     response.putHeader("Content-Type", "application/json");
     response.putHeader("Cache-Control", "no-cache, private");
     response.setChunked(true);
-    forget = watches.register(this::finish);
+    forget = watches.register(response, this::finish);
     response.closeHandler(gone -> end());
     response.exceptionHandler(gone -> end());
     response.writeHead();

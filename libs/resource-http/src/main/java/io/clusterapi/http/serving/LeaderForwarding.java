@@ -175,7 +175,8 @@ final class LeaderForwarding {
     }
     // A watcher has to learn at once that its watch stands.
     response.writeHead();
-    Runnable forget = watch ? watches.register(() -> endWatch(answer, response)) : () -> {};
+    Runnable forget =
+        watch ? watches.register(response, () -> endWatch(answer, response)) : () -> {};
     answer
         .pipe()
         .endOnFailure(false)

@@ -89,7 +89,7 @@ final class WatchStream implements Flow.Subscriber<ResourceChange> {
     response.putHeader("Content-Type", call.representation().contentType());
     response.putHeader("Cache-Control", "no-cache, private");
     response.setChunked(true);
-    forget = watches.register(this::finish);
+    forget = watches.register(response, this::finish);
     response.closeHandler(gone -> end());
     response.exceptionHandler(gone -> end());
     // Many clients that connected together should not come back together.

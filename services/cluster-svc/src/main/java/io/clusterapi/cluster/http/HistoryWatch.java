@@ -81,7 +81,7 @@ final class HistoryWatch {
     long bookmarkTimer = vertx.setPeriodic(BOOKMARK_INTERVAL.toMillis(), id -> writeBookmark());
     cleanUps.add(() -> vertx.cancelTimer(endTimer));
     cleanUps.add(() -> vertx.cancelTimer(bookmarkTimer));
-    cleanUps.add(query.request().watches().register(this::finish));
+    cleanUps.add(query.request().watches().register(response, this::finish));
     cleanUps.add(watchers.add(cluster, () -> context.runOnContext(now -> read())));
     read();
   }

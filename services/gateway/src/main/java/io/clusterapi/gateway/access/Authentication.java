@@ -151,6 +151,21 @@ public final class Authentication {
         .orElseGet(() -> Future.failedFuture(refuseUnknownUser()));
   }
 
+  /** Authenticates an open stream again. An OIDC token gets no allowance for clock skew here. */
+  public Future<User> confirm(HttpServerRequest request) {
+    return authenticate(request)
+        .compose(
+            user ->
+                oidc.flatMap(
+                            issuer ->
+                                readBearerToken(request)
+                                    .map(Authentication::hash)
+                                    .filter(issuer::hasExpired))
+                        .isPresent()
+                    ? Future.failedFuture(ApiFailure.unauthorized())
+                    : Future.succeededFuture(user));
+  }
+
   /** The token in a request's Authorization header. */
   public static Optional<String> readBearerToken(HttpServerRequest request) {
     return Optional.ofNullable(request.getHeader("Authorization"))

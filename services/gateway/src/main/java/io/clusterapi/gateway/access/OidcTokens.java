@@ -107,6 +107,15 @@ final class OidcTokens {
     }
   }
 
+  /** Whether a cached token is past the time that it names. */
+  boolean hasExpired(String hash) {
+    synchronized (known) {
+      Known found = known.get(hash);
+      return found != null
+          && !found.until().minusSeconds(CLOCK_SKEW_SECONDS).isAfter(clock.instant());
+    }
+  }
+
   /**
    * Checks a token. Blocks while the issuer's keys are fetched.
    *

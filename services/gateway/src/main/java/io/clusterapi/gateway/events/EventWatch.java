@@ -82,7 +82,7 @@ final class EventWatch {
     response.setChunked(true);
     // Headers go out now: a client must know that its watch is open before any event.
     response.writeHead();
-    forget = open.register(this::finish);
+    forget = open.register(response, this::finish);
     answers.forEach(this::relay);
   }
 

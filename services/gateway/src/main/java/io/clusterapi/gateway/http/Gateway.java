@@ -255,7 +255,10 @@ public final class Gateway {
       continueAfter(
           context,
           histories.authorize(request.method().name(), path, query, user),
-          kinds -> histories.forward(request, query, user, kinds));
+          kinds -> {
+            guard(context, current -> histories.confirm(path, query, current, kinds));
+            histories.forward(request, query, user, kinds);
+          });
       return;
     }
     Optional<Kind> anyVersion =
@@ -276,12 +279,27 @@ public final class Gateway {
         context,
         authorization.check(user, right),
         allowed -> {
+          if (right.readOnly()) {
+            guard(context, current -> authorization.check(current, right));
+          }
           if (kind.isEmpty()) {
             serveEvents(request, user, path, query, right);
           } else {
             serveObjects(context, ApiCall.of(request, kind.get(), path, query, user), right);
           }
         });
+  }
+
+  private void guard(RoutingContext context, Function<User, Future<Void>> permission) {
+    HttpServerRequest request = context.request();
+    StreamGuard.start(
+        context,
+        forwarding.openWatches(),
+        () ->
+            authentication
+                .confirm(request)
+                .compose(user -> impersonation.actingUser(user, request.headers()))
+                .compose(permission));
   }
 
   private Optional<Endpoint> findEndpoint(ApiPath path) {

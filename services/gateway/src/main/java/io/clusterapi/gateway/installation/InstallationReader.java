@@ -160,7 +160,7 @@ public final class InstallationReader {
       response.write(shaping.event("BOOKMARK", shaping.bookmark()));
     }
     Supplier<Future<?>> end = () -> response.ended() ? Future.succeededFuture() : response.end();
-    Runnable forget = openWatches.register(end);
+    Runnable forget = openWatches.register(response, end);
     long timer =
         vertx.setTimer(seconds * 1_000, over -> end.get().onComplete(sent -> forget.run()));
     response.closeHandler(

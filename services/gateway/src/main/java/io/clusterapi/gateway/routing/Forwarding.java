@@ -37,6 +37,7 @@ import io.vertx.httpproxy.Body;
 import io.vertx.httpproxy.HttpProxy;
 import io.vertx.httpproxy.ProxyContext;
 import io.vertx.httpproxy.ProxyInterceptor;
+import io.vertx.httpproxy.ProxyOptions;
 import io.vertx.httpproxy.ProxyResponse;
 import java.net.URI;
 import java.time.Duration;
@@ -197,7 +198,6 @@ public final class Forwarding {
   /** Streams a request to its owner on behalf of a user, and the answer back. */
   public void forward(HttpServerRequest request, Kind kind, User user) {
     URI url = owners.of(kind);
-    identify(request.headers(), user);
     if (request.version() == HttpVersion.HTTP_2
         && !request.method().equals(HttpMethod.GET)
         && !request.headers().contains("Content-Length")) {
@@ -205,7 +205,7 @@ public final class Forwarding {
       request.headers().set("Transfer-Encoding", "chunked");
     }
     OutageReporting reporting = new OutageReporting(kind.owner(), url, user);
-    HttpProxy.reverseProxy(requests)
+    HttpProxy.reverseProxy(new ProxyOptions().setSupportWebSocket(false), requests)
         .origin(reporting::connect)
         .addInterceptor(reporting)
         .addInterceptor(new Compression(request, kind))
@@ -420,6 +420,9 @@ public final class Forwarding {
 
     @Override
     public Future<ProxyResponse> handleProxyRequest(ProxyContext context) {
+      // This is a copy of the headers. The client's credentials are checked again during a long
+      // answer.
+      identify(context.request().headers(), user);
       return context
           .sendRequest()
           .map(

@@ -62,6 +62,17 @@ public final class Histories {
                     : findReadableKinds(user, right.namespace()));
   }
 
+  /** Fails unless the user may still read the history, with all kinds that it shows. */
+  public Future<Void> confirm(
+      ApiPath path, Map<String, String> query, User user, List<Kind> shown) {
+    return authorize("GET", path, query, user)
+        .compose(
+            readable ->
+                readable.containsAll(shown)
+                    ? Future.succeededFuture()
+                    : Future.failedFuture("the user may read fewer kinds"));
+  }
+
   public void forward(
       HttpServerRequest request, Map<String, String> query, User user, List<Kind> kinds) {
     // This replaces a header that the client sent.

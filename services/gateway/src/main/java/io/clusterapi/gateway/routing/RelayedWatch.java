@@ -45,7 +45,7 @@ final class RelayedWatch {
     response.writeHead();
     response.closeHandler(gone -> abandon());
     response.exceptionHandler(gone -> abandon());
-    Runnable forget = open.register(this::stop);
+    Runnable forget = open.register(response, this::stop);
     ended.future().onComplete(done -> forget.run());
     source.exceptionHandler(cut -> end(betweenEvents));
     source.endHandler(over -> end(true));

@@ -52,7 +52,7 @@ public final class SocketWatch {
   }
 
   private void relay(ServerWebSocket socket, OpenWatches open) {
-    Runnable forget = open.register(socket::close);
+    Runnable forget = open.register(request.response(), socket::close);
     socket.closeHandler(
         closed -> {
           forget.run();

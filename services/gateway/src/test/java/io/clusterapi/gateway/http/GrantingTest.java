@@ -1,10 +1,12 @@
 package io.clusterapi.gateway.http;
 
+import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static io.clusterapi.gateway.http.GatewayClient.ADMIN;
 import static io.clusterapi.gateway.http.GatewayClient.EDITOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.embedded.test.Patience;
 import io.clusterapi.gateway.http.GatewayClient.Reply;
 import io.clusterapi.gateway.reference.Source;
 import io.clusterapi.http.protocol.ReviewStage;
@@ -15,9 +17,13 @@ import io.clusterapi.model.Owner;
 import io.clusterapi.model.bootstrap.KubeadmConfig;
 import io.clusterapi.model.move.MoveParticipant;
 import io.vertx.core.Future;
+import io.vertx.core.http.HttpClientResponse;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -104,6 +110,58 @@ class GrantingTest {
     create(ADMIN, BINDINGS, binding(name, kind, role, subjects(name)));
     return "Bearer "
         + create(ADMIN, ACCOUNTS + "/" + name + "/token", "{}").at("/status/token").asText();
+  }
+
+  @Test
+  void eachKindOfStreamEndsWithItsAccountOrItsBinding() {
+    create(
+        ADMIN,
+        ROLES,
+        role("reader", "[{'apiGroups':['*'],'resources':['*'],'verbs':['list','watch']}]"));
+    String maps = "/api/v1/namespaces/default/configmaps";
+    String secrets = "/api/v1/namespaces/default/secrets?watch=true&timeoutSeconds=31536000";
+    // The list must be larger than all buffers on its way.
+    for (int i = 0; i < 24; i++) {
+      create(
+          ADMIN,
+          maps,
+          "{'metadata':{'name':'large-%d'},'data':{'a':'%s'}}".formatted(i, "x".repeat(900_000)));
+    }
+    String kept = signIn("kept", "Role", "reader");
+    CompletableFuture<?> keptWatch = client.openWatch(secrets, kept);
+    HttpClientResponse keptList = client.openPaused(maps, kept);
+    String unbound = signIn("unbound", "Role", "reader");
+    try (GatewayClient second = GatewayClient.overHttp2(gateway.url())) {
+      HttpClientResponse list = client.openPaused(maps, unbound);
+      Future<Void> listEnd = list.end();
+      List<CompletableFuture<?>> watches = new ArrayList<>();
+      for (String user : List.of(signIn("deleted", "Role", "reader"), unbound)) {
+        CompletableFuture<Void> socket = new CompletableFuture<>();
+        client.watchBySocket(secrets, user, gateway.url(), () -> socket.complete(null));
+        watches.add(socket);
+        watches.add(second.openWatch("/api/v1/namespaces/default/events?watch=true", user));
+        for (int i = 0; i < 30; i++) {
+          watches.add(second.openWatch(secrets, user));
+        }
+      }
+      watches.add(
+          second.openWatch(
+              secrets, ADMIN, "Impersonate-User", "system:serviceaccount:default:unbound"));
+      assertThat(watches).noneMatch(CompletableFuture::isDone);
+
+      client.send("DELETE", ACCOUNTS + "/deleted", ADMIN, null);
+      client.send("DELETE", BINDINGS + "/unbound", ADMIN, null);
+
+      assertThat(CompletableFuture.allOf(watches.toArray(CompletableFuture[]::new)))
+          .succeedsWithin(Patience.limit(Duration.ofSeconds(10)));
+      Future<Void> keptEnd = keptList.end();
+      keptList.resume();
+      assertThat(keptEnd.toCompletionStage()).succeedsWithin(PATIENCE);
+      list.resume();
+      Patience.await().until(listEnd::isComplete);
+      assertThat(listEnd.failed()).as("the list was cut").isTrue();
+      assertThat(keptWatch).isNotDone();
+    }
   }
 
   private static void assertAnswer(Reply reply, int code, String words) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.embedded.test.Patience;
 import io.clusterapi.gateway.api.ApiCall;
 import io.clusterapi.gateway.host.HostGroups;
 import io.clusterapi.gateway.routing.Owners;
@@ -16,12 +17,14 @@ import io.clusterapi.model.UsedSecrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -103,6 +106,30 @@ class HostApiTest {
             "/api/v1/namespaces/a/serviceaccounts/b/token",
             "/apis/rbac.authorization.k8s.io/v1/namespaces/a/rolebindings")) {
       assertThat(nobody.post(path, "{}").message()).contains("those of the host cluster");
+    }
+  }
+
+  @Test
+  void aWatchEndsWhenTheHostRevokesItsAccessOrCannotConfirmIt() {
+    String watch = CLUSTERS + "?watch=true";
+    host.allowed.addAll(List.of("walt watch clusters default", "wendy watch clusters default"));
+    host.tokens.put("revoked", "wendy");
+    CompletableFuture<?> ofRole = aggregator.openWatch(watch, null, "X-Remote-User", "walt");
+    CompletableFuture<?> ofToken = nobody.openWatch(watch, "Bearer revoked");
+    CompletableFuture<?> kept = aggregator.openWatch(watch, null, "X-Remote-User", "wendy");
+    Duration limit = Patience.limit(Duration.ofSeconds(10));
+    assertThat(List.of(ofRole, ofToken)).noneMatch(CompletableFuture::isDone);
+
+    host.allowed.remove("walt watch clusters default");
+    host.tokens.remove("revoked");
+
+    assertThat(CompletableFuture.allOf(ofRole, ofToken)).succeedsWithin(limit);
+    assertThat(kept).isNotDone();
+    host.confused = true;
+    try {
+      assertThat(kept).succeedsWithin(limit);
+    } finally {
+      host.confused = false;
     }
   }
 

@@ -4,6 +4,7 @@ import static io.clusterapi.gateway.http.GatewayClient.ADMIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.embedded.test.Patience;
 import io.clusterapi.gateway.access.TestIssuer;
 import io.clusterapi.gateway.http.GatewayClient.Reply;
 import io.clusterapi.gateway.page.session.SignInSettings;
@@ -12,6 +13,7 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
 import io.clusterapi.planning.ManualClock;
 import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +25,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jose4j.jwt.JwtClaims;
+import org.jose4j.jwt.NumericDate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -196,6 +201,29 @@ class SignInTest {
     assertThat(browser.list(first, "default").code()).isEqualTo(401);
     CLOCK.advance(Duration.ofSeconds(5));
     assertThat(browser.list(second, "default").code()).isEqualTo(401);
+  }
+
+  @Test
+  void aWatchEndsWithItsSessionAndWhenItsTokenExpires() throws Exception {
+    String watch = CLUSTERS.formatted("default") + "?watch=true";
+    Browser browser = Browser.of(signIn(first, "link", createLink()));
+    CompletableFuture<?> ofSession =
+        second.openWatch(watch, null, "Cookie", browser.cookie(), "X-Capi-Session", browser.key());
+    CompletableFuture<?> valid = first.openWatch(watch, "Bearer " + issuer.sign(issuer.claims()));
+    JwtClaims claims = issuer.claims();
+    claims.setExpirationTime(NumericDate.now());
+    CompletableFuture<Buffer> ofToken = first.openWatch(watch, "Bearer " + issuer.sign(claims));
+
+    assertThat(ofToken)
+        .succeedsWithin(Patience.limit(Duration.ofSeconds(10)))
+        .asString()
+        .doesNotContain("Failure");
+    assertThat(ofSession).isNotDone();
+    browser.send(first, "DELETE", "/auth/session");
+    CLOCK.advance(Duration.ofSeconds(5));
+
+    assertThat(ofSession).succeedsWithin(Patience.limit(Duration.ofSeconds(5)));
+    assertThat(valid).isNotDone();
   }
 
   @Test

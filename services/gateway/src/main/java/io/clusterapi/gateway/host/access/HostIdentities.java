@@ -11,7 +11,6 @@ import io.clusterapi.model.Mapper;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import java.security.cert.X509Certificate;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +25,7 @@ public final class HostIdentities implements HostUsers {
   private static final int RETRY_AFTER_SECONDS = 2;
 
   private final HostApi api;
-  private final ReviewCache<Optional<User>> tokens =
-      new ReviewCache<>(Duration.ofSeconds(10), 10_000, System::nanoTime);
+  private final ReviewCache<Optional<User>> tokens = new ReviewCache<>(10_000, System::nanoTime);
   private volatile HostTrust trust;
 
   public HostIdentities(HostApi api) {

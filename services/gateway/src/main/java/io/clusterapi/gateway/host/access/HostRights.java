@@ -10,7 +10,6 @@ import io.clusterapi.gateway.host.client.HostApi;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.model.Mapper;
 import io.vertx.core.Future;
-import java.time.Duration;
 import java.util.Optional;
 import org.jboss.logging.Logger;
 
@@ -22,16 +21,12 @@ public final class HostRights implements HostAuthorizer {
   /** Kubernetes allows its members everything, whatever the RBAC. */
   private static final String MASTERS = "system:masters";
 
-  /** As in Kubernetes' delegating authorizer. A new or revoked right takes effect in this time. */
-  private static final Duration CACHE_LIFETIME = Duration.ofSeconds(10);
-
   private static final int CACHE_CAPACITY = 10_000;
   private static final int MAX_CACHED_QUESTION_LENGTH = 10_000;
   private static final int RETRY_AFTER_SECONDS = 2;
 
   private final HostApi api;
-  private final ReviewCache<Decision> answers =
-      new ReviewCache<>(CACHE_LIFETIME, CACHE_CAPACITY, System::nanoTime);
+  private final ReviewCache<Decision> answers = new ReviewCache<>(CACHE_CAPACITY, System::nanoTime);
 
   public HostRights(HostApi api) {
     this.api = api;

@@ -10,15 +10,16 @@ import java.util.function.LongSupplier;
 final class ReviewCache<T> {
   private record Cached<T>(T value, long storedAt) {}
 
-  private final long lifetimeNanos;
+  /** A revocation must reach open watches within ten seconds. */
+  private static final Duration LIFETIME = Duration.ofSeconds(5);
+
   private final LongSupplier nanos;
   private final Map<String, Cached<T>> answers;
 
   /**
    * @param capacity when the cache is full, the least recently used answer goes
    */
-  ReviewCache(Duration lifetime, int capacity, LongSupplier nanos) {
-    this.lifetimeNanos = lifetime.toNanos();
+  ReviewCache(int capacity, LongSupplier nanos) {
     this.nanos = nanos;
     this.answers =
         new LinkedHashMap<>(64, 0.75f, true) {
@@ -36,7 +37,7 @@ final class ReviewCache<T> {
     if (found == null) {
       return Optional.empty();
     }
-    if (nanos.getAsLong() - found.storedAt() > lifetimeNanos) {
+    if (nanos.getAsLong() - found.storedAt() > LIFETIME.toNanos()) {
       answers.remove(question);
       return Optional.empty();
     }

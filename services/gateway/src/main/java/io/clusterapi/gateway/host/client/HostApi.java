@@ -22,7 +22,10 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -52,6 +55,7 @@ public final class HostApi {
     }
   }
 
+  private final Map<ObjectNode, CompletableFuture<Answer>> reviews = new ConcurrentHashMap<>();
   private final Vertx vertx;
   private final Context context;
   private final KubernetesClient client;
@@ -132,9 +136,17 @@ public final class HostApi {
         .map(response -> Answer.parse(response.code(), response.body(), List.of()));
   }
 
-  /** Creates a TokenReview or SubjectAccessReview, and returns it with its status. */
+  /**
+   * Creates a TokenReview or SubjectAccessReview, and returns it with its status. Equal reviews at
+   * the same time share one call.
+   */
   public Future<ObjectNode> review(String path, ObjectNode review) {
-    return send("POST", path, review)
+    CompletableFuture<Answer> shared =
+        reviews.computeIfAbsent(
+            review, first -> send("POST", path, review).toCompletionStage().toCompletableFuture());
+    return Future.fromCompletionStage(
+            shared.whenComplete((answer, failure) -> reviews.remove(review, shared)),
+            vertx.getOrCreateContext())
         .compose(
             answer ->
                 answer.ok()
