@@ -2,9 +2,6 @@ package io.clusterapi.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.abort;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
@@ -20,6 +17,7 @@ import io.clusterapi.local.LocalStack;
 import io.clusterapi.local.Options;
 import io.clusterapi.local.StackListener;
 import io.clusterapi.local.StackRecords;
+import io.clusterapi.local.StateFolder;
 import io.clusterapi.local.deadletter.DeadLetterBox;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
@@ -33,8 +31,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +43,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 /**
  * What a release stored, unpacked into a folder, and the programs of this build that work on it.
  */
-final class ReleasedStore implements AutoCloseable {
+final class ReleasedStore {
   static final String CORE = "cluster.x-k8s.io/v1beta2";
   private static final String MANIFESTS = "capi.manifests.v1";
   private static final String SNAPSHOTS = "capi.snapshots.folder";
@@ -60,22 +56,9 @@ final class ReleasedStore implements AutoCloseable {
   /** A row of a store's {@code objects.tsv}. */
   private record Stored(String kind, String namespace, String name, String uid) {}
 
-  /**
-   * Skips the test if the store cannot be used.
-   *
-   * @param lastDay the last day before the store's first deadline, such as a certificate's renewal
-   */
-  ReleasedStore(String commit, LocalDate lastDay, Path folder) throws Exception {
+  ReleasedStore(StoredRelease release, Path folder) throws Exception {
     this.folder = folder;
-    released =
-        Settings.root()
-            .resolve(System.getProperty("capi.e2e.released", "../shared/released"))
-            .resolve(commit);
-    assumeTrue(Files.isDirectory(released), "the released store is not at " + released);
-    assumeFalse(
-        LocalDate.now(ZoneOffset.UTC).isAfter(lastDay),
-        "after %s the store's deadlines end machines: set the clock back with faketime"
-            .formatted(lastDay));
+    released = release.directory();
     options = Options.onFreePorts(Settings.root(), folder.resolve(".local"));
     stored = readObjects();
     unpack();
@@ -91,7 +74,8 @@ final class ReleasedStore implements AutoCloseable {
       try {
         new ServerSocket(server.getPort(), 1, InetAddress.getByName(server.getHost())).close();
       } catch (IOException e) {
-        abort("another process listens on " + server);
+        throw new AssertionError(
+            "another process listens on " + server + "; use e2e/own-network", e);
       }
     }
   }
@@ -142,6 +126,17 @@ final class ReleasedStore implements AutoCloseable {
 
   ApiClient connect() {
     return ApiClient.of(options.state().adminKubeconfig());
+  }
+
+  /** Connects with the token that the release issued to a ServiceAccount. */
+  ApiClient connectAsAccount(String name) throws IOException {
+    String issued =
+        Files.readString(
+            options.state().root().resolve("clusters/account-" + name + ".kubeconfig"));
+    String moved =
+        issued.replaceFirst(
+            "127.0.0.1:\\d+", "127.0.0.1:" + options.ports().get(Component.GATEWAY));
+    return ApiClient.of(Files.writeString(folder.resolve(name + ".kubeconfig"), moved));
   }
 
   String clusterctl(int exitCode, String line) {
@@ -305,8 +300,7 @@ final class ReleasedStore implements AutoCloseable {
     return Files.readString(output);
   }
 
-  @Override
-  public void close() {
-    new StackRecords(options.state()).stopAll(StackListener.NONE);
+  static void stopProcesses(Path folder) {
+    new StackRecords(new StateFolder(folder.resolve(".local"))).stopAll(StackListener.NONE);
   }
 }

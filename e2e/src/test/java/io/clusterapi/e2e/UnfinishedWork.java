@@ -16,23 +16,22 @@ import io.clusterapi.model.operations.Protection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 
 /** The work that rests in the store of a release since 0.4. The store's README has the list. */
 final class UnfinishedWork {
-  /**
-   * @param deleteAt when the cluster {@code maas} is due for deletion
-   */
-  record Release(String commit, int objects, String snapshotFolder, Instant deleteAt) {
-    ReleasedStore unpack(Path folder) throws Exception {
-      return new ReleasedStore(
-          commit, LocalDate.ofInstant(deleteAt, ZoneOffset.UTC).minusDays(1), folder);
-    }
-  }
+  /** When the cluster {@code maas} is due for deletion. */
+  private static final Map<StoredRelease, String> DELETE_AT =
+      Map.of(
+          StoredRelease.V0_4,
+          "2027-11-27T19:05:05Z",
+          StoredRelease.V0_5,
+          "2027-11-30T20:26:48Z",
+          StoredRelease.V0_6,
+          "2027-12-01T22:54:55Z");
 
   private static final String OPERATIONS = "operations.clusterapi.io/v1alpha1";
   private static final String NAMESPACE = "default";
@@ -40,11 +39,11 @@ final class UnfinishedWork {
 
   private final ReleasedStore store;
   private final ApiClient api;
-  private final Release release;
+  private final StoredRelease release;
   private final String rotationName;
   private final String requestName;
 
-  UnfinishedWork(Release release, ReleasedStore store, ApiClient api) {
+  UnfinishedWork(StoredRelease release, ReleasedStore store, ApiClient api) {
     this.release = release;
     this.rotationName = store.listNames("CredentialRotation").get(0);
     this.requestName = store.listNames("DeletionRequest").get(0);
@@ -55,6 +54,7 @@ final class UnfinishedWork {
   /** Checks that all of it rests where the release left it. */
   void assertKept(Path folder) throws IOException {
     assertSnapshotsOpen(folder);
+    assertHelmReleasesKept(folder);
     for (String restore : store.listNames("EtcdRestore")) {
       assertThat(read("EtcdRestore", restore).at("/status/phase").asText()).isEqualTo("Completed");
     }
@@ -67,15 +67,38 @@ final class UnfinishedWork {
     assertThat(rotation.path("step").asText()).isEqualTo("Done");
 
     assertThat(read("DeletionRequest", requestName).at("/status/deleteAt").asText())
-        .isEqualTo(release.deleteAt().toString());
+        .isEqualTo(DELETE_AT.get(release));
 
     assertThatThrownBy(() -> api.delete(CORE, "Cluster", NAMESPACE, "azure"))
         .hasMessageContaining(Protection.ANNOTATION);
   }
 
+  /** Helm stores one Secret for each revision in the workload cluster. */
+  private void assertHelmReleasesKept(Path folder) throws IOException {
+    for (String name : store.listNames("HelmReleaseProxy")) {
+      Supplier<ObjectNode> proxy =
+          () ->
+              api.get("addons.cluster.x-k8s.io/v1alpha1", "HelmReleaseProxy", NAMESPACE, name)
+                  .orElseThrow();
+      eventually(() -> hasCondition(proxy.get(), "Ready", "True"));
+      assertThat(proxy.get().at("/status/revision").asInt()).as(name).isOne();
+    }
+    if (release.isAtLeast(StoredRelease.V0_6)) {
+      assertThat(
+              ApiClient.of(writeKubeconfig(folder)).list("v1", "Secret", "", "owner=helm").items())
+          .extracting(secret -> secret.at("/metadata/labels/version").asText())
+          .containsExactly("1", "1", "1");
+    }
+  }
+
+  private Path writeKubeconfig(Path folder) throws IOException {
+    return Files.writeString(
+        folder.resolve("demo.kubeconfig"), readSecret("demo-kubeconfig", "value"));
+  }
+
   private void assertSnapshotsOpen(Path folder) throws IOException {
     Path keys = Files.writeString(folder.resolve("keys"), readSecret("snapshot-keys", "keys"));
-    Path files = store.snapshots().resolve(release.snapshotFolder());
+    Path files = store.snapshots().resolve(release == StoredRelease.V0_4 ? "nightly" : "main");
     assertThat(store.listNames("EtcdSnapshot")).isNotEmpty();
     for (String name : store.listNames("EtcdSnapshot")) {
       ObjectNode snapshot = read("EtcdSnapshot", name);
@@ -107,9 +130,7 @@ final class UnfinishedWork {
   }
 
   private void restoreStoredSnapshot(Path folder) throws IOException {
-    Path kubeconfig =
-        Files.writeString(
-            folder.resolve("demo.kubeconfig"), readSecret("demo-kubeconfig", "value"));
+    Path kubeconfig = writeKubeconfig(folder);
     assertThat(ApiClient.of(kubeconfig).delete("v1", "ConfigMap", NAMESPACE, "precious")).isTrue();
 
     String younger = store.findNewMachines(api).get(0);
