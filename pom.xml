@@ -163,7 +163,8 @@
     <test.classes>
       io/clusterapi/model/**/*Test, io/clusterapi/schemas/**/*Test, io/clusterapi/topology/**/*Test,
       **/planning/**/*Test, **/lifecycle/*Test, **/loop/plan/*Test, **/provider/part/*Test,
-      ArchitectureTest, AgentTargetsTest, LifeTest, SeedsTest, MachineServiceTest
+      ArchitectureTest, AgentTargetsTest, LifeTest, SeedsTest, MachineServiceTest,
+      CompatibilityTest, PlantedBreaksTest
     </test.classes>
     <test.lane>daily</test.lane>
     <test.left-out>ci | long | real</test.left-out>

@@ -17,10 +17,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** The page of clusterctl's commands, from picocli's model. */
-final class CommandsPage {
+public final class CommandsPage {
   private CommandsPage() {}
 
-  static CommandSpec program() {
+  public static CommandSpec program() {
     PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
     Terminal terminal =
         new Terminal(

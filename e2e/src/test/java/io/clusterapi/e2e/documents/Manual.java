@@ -9,14 +9,14 @@ import java.nio.file.Path;
 import java.util.Locale;
 
 /** Reads the files that the manual consists of, or is made from, and writes Markdown. */
-final class Manual {
-  static final Path ROOT = Path.of(System.getProperty("capi.root", "..")).toAbsolutePath();
+public final class Manual {
+  public static final Path ROOT = Path.of(System.getProperty("capi.root", "..")).toAbsolutePath();
 
   private static final YAMLMapper YAML = new YAMLMapper();
 
   private Manual() {}
 
-  static String text(Path file) {
+  public static String text(Path file) {
     try {
       return Files.readString(file);
     } catch (IOException e) {
@@ -24,7 +24,7 @@ final class Manual {
     }
   }
 
-  static JsonNode yaml(Path file) {
+  public static JsonNode yaml(Path file) {
     try {
       return YAML.readTree(file.toFile());
     } catch (IOException e) {

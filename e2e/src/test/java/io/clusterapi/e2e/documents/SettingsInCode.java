@@ -15,9 +15,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the settings that the sources of a module read, and the defaults that they give them. */
-final class SettingsInCode {
+public final class SettingsInCode {
   /** A place that reads a key. */
-  record Use(String module, String key, Optional<String> standard) {}
+  public record Use(String module, String key, Optional<String> standard) {}
 
   private static final String VALUE =
       "(\"[^\"]+\"|\\d[\\d_]*|true|false|(?:\\w+\\.)?[A-Z][A-Z_]+)(?=\\s*[,);])";

@@ -15,7 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The page of settings: meanings from each module's settings.yaml, defaults from the code. */
-record SettingsPage(List<Setting> settings, List<Use> uses) {
+public record SettingsPage(List<Setting> settings, List<Use> uses) {
   static final List<String> SECTIONS =
       List.of(
           "All services",
@@ -38,7 +38,7 @@ record SettingsPage(List<Setting> settings, List<Use> uses) {
    * @param key a part in angle brackets stands for any name
    * @param standard the default in words, where the code has no literal for it
    */
-  record Setting(
+  public record Setting(
       String module, String section, String key, String meaning, Optional<String> standard) {
     Matcher matcher(Use use) {
       String pattern = key.replace(".", "\\.").replaceAll("<[a-z]+>", "([a-z-]+)");
@@ -50,7 +50,7 @@ record SettingsPage(List<Setting> settings, List<Use> uses) {
     }
   }
 
-  static SettingsPage read() throws IOException {
+  public static SettingsPage read() throws IOException {
     SettingsPage page = new SettingsPage(new ArrayList<>(), new ArrayList<>());
     Matcher module = MODULE.matcher(Manual.text(Manual.ROOT.resolve("pom.xml")));
     while (module.find()) {
@@ -107,7 +107,7 @@ record SettingsPage(List<Setting> settings, List<Use> uses) {
   }
 
   /** Where services or the keys of a pattern differ, each value comes with its name. */
-  Optional<String> defaultInCode(Setting setting) {
+  public Optional<String> defaultInCode(Setting setting) {
     List<Use> found =
         uses.stream().filter(use -> setting.describes(use) && use.standard().isPresent()).toList();
     if (found.stream().map(Use::standard).distinct().count() <= 1) {

@@ -6,6 +6,7 @@ import io.clusterapi.e2e.stack.Settings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -69,8 +70,12 @@ public final class Page {
   }
 
   public static Page read(String name) {
+    return read(Settings.root().resolve("docs/guide/" + name));
+  }
+
+  static Page read(Path file) {
     try {
-      return new Page(name, Files.readAllLines(Settings.root().resolve("docs/guide/" + name)));
+      return new Page(file.getFileName().toString(), Files.readAllLines(file));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

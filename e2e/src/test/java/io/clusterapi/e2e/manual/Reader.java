@@ -28,8 +28,12 @@ public final class Reader implements AutoCloseable {
   }
 
   static Reader beforeTheTutorial(Stack simulated, Path folder) throws IOException {
+    return beforeTheTutorial(simulated, folder, Settings.root().resolve("examples"));
+  }
+
+  static Reader beforeTheTutorial(Stack simulated, Path folder, Path examples) throws IOException {
     Files.createDirectories(folder);
-    Files.createSymbolicLink(folder.resolve("examples"), Settings.root().resolve("examples"));
+    Files.createSymbolicLink(folder.resolve("examples"), examples);
     Files.createSymbolicLink(folder.resolve(".local"), simulated.local().options().state().root());
     return new Reader(new Bash(folder, Map.of(), new SimulatedPrograms(simulated).byName()));
   }

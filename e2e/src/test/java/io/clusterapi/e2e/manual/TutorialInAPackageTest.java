@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.clusterapi.clusterctl.command.Clusterctl;
+import io.clusterapi.e2e.compatibility.LastRelease;
 import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.WorkloadCluster;
@@ -81,5 +82,18 @@ class TutorialInAPackageTest {
 
     assertThat(reader.type("./capi ledger --live")).isEqualTo("empty\n");
     reader.take(end.get(1));
+  }
+
+  @Test
+  @Timeout(value = 30, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void theLastReleasesTutorialWorksWithItsOwnClusterctl(@TempDir Path scratch) throws Exception {
+    Path program = LastRelease.buildClusterctl(scratch);
+    Files.move(unpacked.resolve("examples"), unpacked.resolve("current-examples"));
+    Files.createSymbolicLink(unpacked.resolve("examples"), LastRelease.EXAMPLES);
+
+    reader.with("$PWD/clusterctl", program.toString());
+    reader.follow(Page.read(LastRelease.TUTORIAL).steps());
+
+    assertThat(reader.type("command -v clusterctl")).startsWith(program.toString());
   }
 }

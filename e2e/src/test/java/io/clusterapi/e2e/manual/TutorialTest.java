@@ -2,6 +2,8 @@ package io.clusterapi.e2e.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.e2e.compatibility.LastRelease;
+import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
 import java.nio.file.Path;
@@ -17,9 +19,18 @@ import org.junit.jupiter.api.io.TempDir;
 class TutorialTest {
   @Test
   void theTutorialWorksAndLeavesNothingInTheCloud(@TempDir Path folder) throws Exception {
+    follow(Page.read("tutorial.md"), Settings.root().resolve("examples"), folder);
+  }
+
+  @Test
+  void theLastReleasesTutorialWorksWithItsExamples(@TempDir Path folder) throws Exception {
+    follow(Page.read(LastRelease.TUTORIAL), LastRelease.EXAMPLES, folder);
+  }
+
+  private static void follow(Page tutorial, Path examples, Path folder) throws Exception {
     try (Stack stack = Stack.start(folder.resolve("state"), List.of("aws"), Map.of());
-        Reader reader = Reader.beforeTheTutorial(stack, folder.resolve("clone"))) {
-      reader.follow(Page.read("tutorial.md").steps());
+        Reader reader = Reader.beforeTheTutorial(stack, folder.resolve("clone"), examples)) {
+      reader.follow(tutorial.steps());
 
       assertThat(stack.ledger().live("demo")).isEmpty();
       assertThat(stack.ledger().live("small")).isEmpty();

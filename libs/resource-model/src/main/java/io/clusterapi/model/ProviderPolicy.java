@@ -55,7 +55,7 @@ public final class ProviderPolicy {
   private final Map<String, Feature> features = new LinkedHashMap<>();
   private final Format format;
 
-  ProviderPolicy(String table, Format format) {
+  public ProviderPolicy(String table, Format format) {
     this.format = format;
     Feature feature = null;
     for (String line : table.lines().map(String::strip).toList()) {
@@ -113,6 +113,11 @@ public final class ProviderPolicy {
   /** The names of all features, in the order of the table. */
   public List<String> features() {
     return List.copyOf(features.keySet());
+  }
+
+  /** The signs by which objects turn a feature on, as the table has them. */
+  public List<String> signs(String feature) {
+    return features.get(feature).signs();
   }
 
   /** All features except those that users must ask for. */

@@ -1,0 +1,184 @@
+# A ClusterClass for AWS, and a cluster made from it: one control-plane machine and one worker.
+#
+#   kubectl apply -f examples/aws-topology.yaml
+#
+# Another cluster of the class takes the first document only, with another name.
+apiVersion: cluster.x-k8s.io/v1beta2
+kind: Cluster
+metadata:
+  name: shop
+spec:
+  clusterNetwork:
+    pods:
+      cidrBlocks: [192.168.0.0/16]
+  topology:
+    classRef:
+      name: aws
+    version: v1.34.6
+    controlPlane:
+      replicas: 1
+    workers:
+      machineDeployments:
+      - class: worker
+        name: md-0
+        replicas: 1
+    variables:
+    - name: region
+      value: eu-central-1
+---
+apiVersion: cluster.x-k8s.io/v1beta2
+kind: ClusterClass
+metadata:
+  name: aws
+spec:
+  infrastructure:
+    templateRef:
+      apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+      kind: AWSClusterTemplate
+      name: aws
+  controlPlane:
+    templateRef:
+      apiVersion: controlplane.cluster.x-k8s.io/v1beta2
+      kind: KubeadmControlPlaneTemplate
+      name: aws-control-plane
+    machineInfrastructure:
+      templateRef:
+        apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+        kind: AWSMachineTemplate
+        name: aws-control-plane
+  workers:
+    machineDeployments:
+    - class: worker
+      bootstrap:
+        templateRef:
+          apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
+          kind: KubeadmConfigTemplate
+          name: aws-worker
+      infrastructure:
+        templateRef:
+          apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+          kind: AWSMachineTemplate
+          name: aws-worker
+      healthCheck:
+        checks:
+          unhealthyNodeConditions:
+          - {type: Ready, status: Unknown, timeoutSeconds: 300}
+          - {type: Ready, status: "False", timeoutSeconds: 300}
+  # Upgrades over several minor versions go through these.
+  kubernetesVersions: [v1.33.9, v1.34.6, v1.35.3]
+  variables:
+  - name: region
+    required: true
+    schema:
+      openAPIV3Schema:
+        type: string
+  - name: machineType
+    required: true
+    schema:
+      openAPIV3Schema:
+        description: Type of the instances; a MachineDeployment may override it.
+        type: string
+        default: m5.large
+  - name: sshKeyName
+    required: false
+    schema:
+      openAPIV3Schema:
+        type: string
+  patches:
+  - name: region
+    definitions:
+    - selector:
+        apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+        kind: AWSClusterTemplate
+        matchResources:
+          infrastructureCluster: true
+      jsonPatches:
+      - op: add
+        path: /spec/template/spec/region
+        valueFrom:
+          variable: region
+  - name: machines
+    definitions:
+    - selector: &machines
+        apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+        kind: AWSMachineTemplate
+        matchResources:
+          controlPlane: true
+          machineDeploymentClass:
+            names: [worker]
+      jsonPatches:
+      - op: replace
+        path: /spec/template/spec/instanceType
+        valueFrom:
+          variable: machineType
+  - name: sshKey
+    enabledIf: "{{ if .sshKeyName }}true{{ end }}"
+    definitions:
+    - selector: *machines
+      jsonPatches:
+      - op: add
+        path: /spec/template/spec/sshKeyName
+        valueFrom:
+          variable: sshKeyName
+---
+apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+kind: AWSClusterTemplate
+metadata:
+  name: aws
+spec:
+  template:
+    spec:
+      controlPlaneLoadBalancer:
+        loadBalancerType: nlb
+---
+apiVersion: controlplane.cluster.x-k8s.io/v1beta2
+kind: KubeadmControlPlaneTemplate
+metadata:
+  name: aws-control-plane
+spec:
+  template:
+    spec:
+      kubeadmConfigSpec:
+        # Machines tell Kubernetes their id in the cloud, so no cloud controller manager is needed.
+        initConfiguration:
+          nodeRegistration: &node
+            name: "{{ ds.meta_data.local_hostname }}"
+            kubeletExtraArgs:
+            - name: provider-id
+              value: "aws:///{{ v1.availability_zone }}/{{ v1.instance_id }}"
+        joinConfiguration:
+          nodeRegistration: *node
+---
+apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+kind: AWSMachineTemplate
+metadata:
+  name: aws-control-plane
+spec:
+  template:
+    spec:
+      instanceType: replaced
+      iamInstanceProfile: control-plane.cluster-api-provider-aws.sigs.k8s.io
+---
+apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+kind: AWSMachineTemplate
+metadata:
+  name: aws-worker
+spec:
+  template:
+    spec:
+      instanceType: replaced
+      iamInstanceProfile: nodes.cluster-api-provider-aws.sigs.k8s.io
+---
+apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
+kind: KubeadmConfigTemplate
+metadata:
+  name: aws-worker
+spec:
+  template:
+    spec:
+      joinConfiguration:
+        nodeRegistration:
+          name: "{{ ds.meta_data.local_hostname }}"
+          kubeletExtraArgs:
+          - name: provider-id
+            value: "aws:///{{ v1.availability_zone }}/{{ v1.instance_id }}"

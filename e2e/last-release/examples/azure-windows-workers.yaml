@@ -1,0 +1,87 @@
+# Windows workers for the Azure cluster demo: a MachineDeployment and a MachinePool. Either is enough.
+# They need Azure's cloud-node-manager, a network plug-in and kube-proxy for Windows: see docs/guide/azure.md.
+apiVersion: cluster.x-k8s.io/v1beta2
+kind: MachineDeployment
+metadata: {name: demo-md-win}
+spec:
+  clusterName: demo
+  replicas: 1
+  selector:
+    matchLabels: {system: windows}
+  template:
+    metadata:
+      labels: {system: windows}
+    spec:
+      clusterName: demo
+      version: v1.35.3
+      bootstrap:
+        configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfigTemplate, name: demo-md-win}
+      infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AzureMachineTemplate, name: demo-md-win}
+---
+apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
+kind: AzureMachineTemplate
+metadata: {name: demo-md-win}
+spec:
+  template:
+    metadata:
+      annotations: {windowsServerVersion: windows-2022}
+    spec:
+      vmSize: Standard_D4s_v3
+      osDisk: {osType: Windows, diskSizeGB: 128}
+---
+apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
+kind: KubeadmConfigTemplate
+metadata: {name: demo-md-win}
+spec:
+  template:
+    spec:
+      files:
+      - path: C:/k/azure.json
+        contentFrom:
+          secret: {name: demo-md-win-azure-json, key: worker-node-azure.json}
+      joinConfiguration:
+        nodeRegistration:
+          name: "{{ ds.meta_data.local_hostname }}"
+          criSocket: npipe:////./pipe/containerd-containerd
+          kubeletExtraArgs:
+          - {name: cloud-provider, value: external}
+---
+apiVersion: cluster.x-k8s.io/v1beta2
+kind: MachinePool
+metadata: {name: demo-mp-win}
+spec:
+  clusterName: demo
+  replicas: 1
+  template:
+    metadata:
+      labels: {system: windows}
+    spec:
+      clusterName: demo
+      version: v1.35.3
+      bootstrap:
+        configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfig, name: demo-mp-win}
+      infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AzureMachinePool, name: demo-mp-win}
+---
+apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
+kind: AzureMachinePool
+metadata: {name: demo-mp-win}
+spec:
+  location: westeurope
+  template:
+    vmSize: Standard_D4s_v3
+    osDisk: {osType: Windows, diskSizeGB: 128}
+---
+apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
+kind: KubeadmConfig
+metadata: {name: demo-mp-win}
+spec:
+  files:
+  - path: C:/k/azure.json
+    contentFrom:
+      secret: {name: demo-mp-win-azure-json, key: worker-node-azure.json}
+  joinConfiguration:
+    nodeRegistration:
+      name: "{{ ds.meta_data.local_hostname }}"
+      criSocket: npipe:////./pipe/containerd-containerd
+      kubeletExtraArgs:
+      - {name: cloud-provider, value: external}

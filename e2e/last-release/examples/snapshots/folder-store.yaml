@@ -1,0 +1,10 @@
+# Keeps snapshots in a folder of controlplane-svc. With ./capi, that is .local/snapshots/main.
+apiVersion: operations.clusterapi.io/v1alpha1
+kind: SnapshotStore
+metadata:
+  name: main
+spec:
+  folder:
+    name: main
+  encryption:
+    secretName: snapshot-keys

@@ -1,0 +1,125 @@
+package io.clusterapi.e2e.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.e2e.documents.Manual;
+import io.clusterapi.e2e.stack.ClassCluster;
+import io.clusterapi.e2e.stack.CloudLedger;
+import io.clusterapi.e2e.stack.Simulated;
+import io.clusterapi.e2e.stack.Stack;
+import io.clusterapi.e2e.stack.TestCluster;
+import io.clusterapi.e2e.stack.WorkloadCluster;
+import io.clusterapi.local.Component;
+import io.clusterapi.local.cluster.Bundle;
+import io.clusterapi.local.cluster.Recipe;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The last release's generated manifests and examples work unchanged. */
+@Tag("ci")
+@Simulated
+class ReleasedManifestsTest {
+  private final Stack stack;
+
+  ReleasedManifestsTest(Stack stack) {
+    this.stack = stack;
+  }
+
+  /** The simulation runs neither containers nor Helm, so other tests have those manifests. */
+  static List<String> manifests() {
+    return ReleasedCluster.names("(?!docker-).*(?<!-complete)");
+  }
+
+  @ParameterizedTest
+  @MethodSource("manifests")
+  void aManifestBecomesReadyAndItsRegenerationReplacesNoMachine(String name) {
+    ReleasedCluster cluster = new ReleasedCluster(stack.api(), name);
+    try {
+      cluster.create();
+      cluster.awaitSettled();
+      List<CloudLedger.Entry> resources = stack.ledger().live();
+
+      cluster.assertThatRegenerationReplacesNoMachine();
+
+      // The instances of some pools have no Machines.
+      assertThat(stack.ledger().live()).isNotEmpty().containsAll(resources);
+    } finally {
+      cluster.delete();
+    }
+    assertThat(stack.ledger().live(name)).isEmpty();
+  }
+
+  @Test
+  void theExampleClassGivesAClusterThatGetsTheExampleCniPlugin() throws Exception {
+    Bundle topology = apply(example("aws-topology.yaml"));
+    TestCluster shop = new TestCluster(stack, "default", "shop").awaitReady(1, 1);
+    ObjectNode plugin =
+        ClassCluster.yaml("{apiVersion: v1, kind: ConfigMap, metadata: {name: network-plugin}}");
+    plugin
+        .putObject("data")
+        .put("plugin", Manual.text(LastRelease.EXAMPLES.resolve("simulated-network-plugin.yaml")));
+    stack.api().apply(plugin);
+    apply(example("network-plugin-set.yaml"));
+    ObjectNode label = ClassCluster.yaml("metadata: {labels: {network-plugin: default}}");
+    stack.api().patch(TestCluster.CORE, "Cluster", "default", "shop", label);
+
+    try (KubernetesClient inside = WorkloadCluster.client(shop)) {
+      var agents =
+          inside.apps().daemonSets().inNamespace("kube-system").withName("simulated-network");
+      shop.await("its CNI plugin", () -> agents.get() != null);
+    }
+    shop.deleteAndAwaitGone(topology);
+  }
+
+  @Test
+  void theExampleWindowsWorkersJoin() throws Exception {
+    Bundle linux = apply(new Recipe("azure", "default", "demo", "v1.35.3", 1, 0).bundle(List.of()));
+    apply(example("azure-windows-workers.yaml"));
+    TestCluster demo = new TestCluster(stack, "default", "demo");
+    applyInside(demo, "azure-cloud-provider.yaml");
+
+    demo.awaitReady(1, 2).deleteAndAwaitGone(linux);
+  }
+
+  /** They have placeholders for the user's bucket and cluster. The tutorial applies the others. */
+  @ParameterizedTest
+  @ValueSource(strings = {"snapshots/s3-store.yaml", "snapshots/import.yaml"})
+  void anExampleWithPlaceholdersPassesADryRun(String file) {
+    List<String> results = new ArrayList<>();
+    example(file).tryOut(stack.api(), results::add);
+
+    assertThat(results).singleElement().asString().contains("created");
+  }
+
+  private static void applyInside(TestCluster cluster, String example) throws Exception {
+    cluster.await("its API server", cluster::isInitialized);
+    try (KubernetesClient inside = WorkloadCluster.client(cluster);
+        InputStream manifest = Files.newInputStream(LastRelease.EXAMPLES.resolve(example))) {
+      inside.load(manifest).serverSideApply();
+    }
+  }
+
+  private static Bundle example(String file) {
+    return LastRelease.parse(Manual.text(LastRelease.EXAMPLES.resolve(file)));
+  }
+
+  private Bundle apply(Bundle bundle) {
+    bundle.apply(stack.api(), line -> {});
+    return bundle;
+  }
+}
