@@ -78,8 +78,18 @@ public final class SafetySurvey {
   public static final class Unreadable extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
+    private final boolean forbidden;
+
     public Unreadable(String why) {
+      this(why, false);
+    }
+
+    /**
+     * @param forbidden whether the user lacks the permission
+     */
+    public Unreadable(String why, boolean forbidden) {
       super(why);
+      this.forbidden = forbidden;
     }
   }
 
@@ -157,8 +167,13 @@ public final class SafetySurvey {
           next = page.at("/metadata/continue").asText("");
         } while (!next.isEmpty());
       } catch (Unreadable refusal) {
-        gaps.add(new Gap(type, namespace));
-        unread.add(new Unread(kind.kind(), namespace, refusal.getMessage()));
+        // The roles for release 0.5 lack this kind.
+        boolean optional = refusal.forbidden && type == EtcdRestore.class;
+        if (!optional) {
+          gaps.add(new Gap(type, namespace));
+        }
+        String effect = optional ? "The verdicts leave out running restores. " : "";
+        unread.add(new Unread(kind.kind(), namespace, effect + refusal.getMessage()));
       }
     }
   }
@@ -234,7 +249,7 @@ public final class SafetySurvey {
             Stream.of(
                     rows.stream().map(Row::verdict),
                     idle.stream().map(one -> one.finding().verdict()),
-                    Stream.of(rows.isEmpty() || !unread.isEmpty() ? Verdict.Unknown : Verdict.Safe))
+                    Stream.of(rows.isEmpty() || !gaps.isEmpty() ? Verdict.Unknown : Verdict.Safe))
                 .flatMap(part -> part));
     return new SafetyReport(
         verdict, summarize(rows), now, rows, List.copyOf(idle), List.copyOf(unread));

@@ -100,7 +100,7 @@ public final class SafetyReports implements Endpoint {
       throw new SafetySurvey.Unreadable(view.hasTimeLeft() ? outage.getMessage() : LATE);
     }
     if (!answer.ok()) {
-      throw new SafetySurvey.Unreadable(answer.message());
+      throw new SafetySurvey.Unreadable(answer.message(), answer.code() == 403);
     }
     return answer.body();
   }
