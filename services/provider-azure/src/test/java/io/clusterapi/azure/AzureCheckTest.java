@@ -30,6 +30,14 @@ class AzureCheckTest extends CheckContract<AzureFixture> {
   }
 
   @Test
+  void onlyPoolsNeedToReadScaleSets() {
+    String action = "Microsoft.Compute/virtualMachineScaleSets/read";
+    withheld.add(action);
+    assertThat(check()).isEmpty();
+    assertFailed(check("AzureMachinePool", ""), "AzureCluster spec.identityRef", action);
+  }
+
+  @Test
   void aNetworkOfAnotherGroupMayHaveRolesOfItsOwn() {
     withheld.add("Microsoft.Network/virtualNetworks/write");
     assertUnknown(

@@ -1,18 +1,53 @@
 package io.clusterapi.azure;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterapi.provider.contract.InventoryContract;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.contract.Surroundings;
 import io.clusterapi.provider.driver.HostInventory;
+import io.clusterapi.simulator.cloud.Strictness;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
 class AzureHostInventoryTest extends InventoryContract<AzureFixture> {
 
   AzureHostInventoryTest() {
     super(new AzureFixture());
+  }
+
+  @Test
+  void aRoleWithoutScaleSetsFindsTheMachines() {
+
+    ProviderRun run = ProviderRun.of(fixture, cloud, declared());
+
+    makeAndForget(run, List.of("w-0"));
+    var all = fixture.inventory().list(AzureFixture.ACCOUNT);
+
+    try {
+      forbid("/virtualMachineScaleSets/read");
+      assertThat(fixture.inventory().list(AzureFixture.ACCOUNT)).isNotEmpty().isEqualTo(all);
+      forbid("/virtualMachines/read");
+      assertThatThrownBy(() -> fixture.inventory().list(AzureFixture.ACCOUNT))
+          .hasMessageContaining("virtualMachines");
+    } finally {
+      cloud.simulator().faults().enforce(Strictness.LENIENT);
+    }
+  }
+
+  private void forbid(String action) {
+    cloud
+        .simulator()
+        .faults()
+        .enforce(
+            new Strictness() {
+              @Override
+              public boolean allows(String right) {
+                return !right.toLowerCase(Locale.ROOT).endsWith(action.toLowerCase(Locale.ROOT));
+              }
+            });
   }
 
   @Test

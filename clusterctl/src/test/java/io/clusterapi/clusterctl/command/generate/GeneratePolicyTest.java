@@ -70,6 +70,15 @@ class GeneratePolicyTest extends CommandTest {
   }
 
   @Test
+  void theDefaultAzureRoleWarnsOfItsAccessToAks() {
+    assertThat(print("-i azure --features machines")).doesNotContain("ContainerService");
+    assertThat(err.toString()).doesNotContain("kubeconfig");
+
+    assertThat(print("-i azure")).contains("listClusterAdminCredential");
+    assertThat(err.toString()).contains("admin kubeconfig of every AKS cluster", "-f");
+  }
+
+  @Test
   void anAzureRoleIsAssignableInTheClustersSubscription() throws IOException {
     write("azure.yaml", "AzureCluster", "{subscriptionID: '4711'}");
 

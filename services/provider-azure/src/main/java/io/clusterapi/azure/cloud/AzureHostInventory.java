@@ -3,21 +3,26 @@ package io.clusterapi.azure.cloud;
 import static io.clusterapi.provider.driver.Inheritance.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.azure.planning.AksAccounts;
 import io.clusterapi.azure.planning.ArmType;
 import io.clusterapi.azure.planning.AzureTags;
 import io.clusterapi.model.move.CloudSearch;
 import io.clusterapi.model.move.CloudSearch.Marked;
 import io.clusterapi.model.move.ClusterName;
+import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.HostInventory;
 import io.clusterapi.provider.part.Account;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jboss.logging.Logger;
 
 /**
  * Lists the virtual machines, scale sets and networks of a subscription that have an owner's tag.
  */
 public final class AzureHostInventory implements HostInventory {
+  private static final Logger LOG = Logger.getLogger(AzureHostInventory.class);
+
   private final ArmCalls calls;
 
   public AzureHostInventory(ArmCalls calls) {
@@ -32,10 +37,7 @@ public final class AzureHostInventory implements HostInventory {
             ? Stream.of(ArmType.MANAGED_CLUSTER)
             : Stream.of(ArmType.MACHINE, ArmType.SCALE_SET, ArmType.NETWORK);
     return types
-        .flatMap(
-            type ->
-                await(calls.list(account, type, type.listIn(ArmCalls.subscription(account))))
-                    .stream())
+        .flatMap(type -> list(account, type).stream())
         .filter(
             found ->
                 found.path("tags").has(AzureTags.OWNER_UID)
@@ -43,6 +45,21 @@ public final class AzureHostInventory implements HostInventory {
         .filter(found -> !isMadeByAks(found))
         .map(AzureHostInventory::describe)
         .toList();
+  }
+
+  /** A role for release 0.5 may read scale sets only if it may also create them. */
+  private List<ObjectNode> list(Account account, ArmType type) {
+    try {
+      return await(calls.list(account, type, type.listIn(ArmCalls.subscription(account))));
+    } catch (CloudException failure) {
+      if (type != ArmType.SCALE_SET || !"AuthorizationFailed".equals(failure.failure().code())) {
+        throw failure;
+      }
+      LOG.warnf(
+          "The search of %s leaves out scale sets: allow Microsoft.Compute/virtualMachineScaleSets/read to find them",
+          account);
+      return List.of();
+    }
   }
 
   /** AKS copies the tags of a cluster and its pools to its own scale sets and network. */
