@@ -84,6 +84,9 @@ public final class FakeApi implements AutoCloseable {
   /** Which requests get 503 and have no effect. */
   public volatile Predicate<String> unavailable = request -> false;
 
+  /** The requests, as method and path, that get 403. */
+  public volatile Predicate<String> forbidden = request -> false;
+
   public volatile String gitVersion = "v1.35.0";
 
   /** The served kinds by apiVersion, each as {@code Kind:plural:namespaced}. */
@@ -233,6 +236,8 @@ public final class FakeApi implements AutoCloseable {
         kinds(exchange, path.replaceFirst("/apis?/", ""));
       } else if (unavailable.test(exchange.getRequestMethod() + " " + path)) {
         answer(exchange, 503, status("ServiceUnavailable", "service unavailable"));
+      } else if (forbidden.test(exchange.getRequestMethod() + " " + path)) {
+        answer(exchange, 403, status("Forbidden", "forbidden"));
       } else if (path.equals(Features.PATH)) {
         level = JSON.readTree(exchange.getRequestBody()).path("level").asInt(level);
         answer(exchange, 200, JSON.createObjectNode().put("level", level));

@@ -117,7 +117,6 @@ class RotateClusterTest {
     assertThat(new Leaks(keys).inStack(stack)).isEmpty();
 
     List<String> workers = hosts(cluster.workerMachines());
-    assertThat(rotate(0, "--to retire")).contains("Nothing has changed");
     Optional<String> etcd = cluster.secret("rotated-etcd", "tls.crt");
     rotate(0, "--targets EtcdCA --to trust");
     assertThat(reader.follow("rotation.md", "The way back")).contains("only its old credentials");

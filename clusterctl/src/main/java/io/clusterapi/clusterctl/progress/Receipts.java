@@ -12,7 +12,8 @@ import java.util.Optional;
 
 /**
  * Tells a repeated command from a new request. A command notes on its order when it has shown the
- * result. Until then, and for some hours after, the same command means the same order. Pure.
+ * result. Until then, the same command means the same order. For a restore, which destroys data, it
+ * also does for some hours after. Pure.
  */
 public final class Receipts {
   /** The value is {@link #PENDING}, or the time at which a command has shown the result. */
@@ -41,8 +42,11 @@ public final class Receipts {
             Comparator.<ObjectNode, Instant>comparing(Receipts::finishedAt)
                 .thenComparing(OperationObjects.OLDEST_FIRST))
         .filter(Receipts::has)
-        .filter(
-            order -> (unlimited && isPending(order)) || now.isBefore(shownAt(order).plus(LIFE)));
+        .filter(order -> (unlimited && isPending(order)) || isRecent(order, now));
+  }
+
+  public static boolean isRecent(JsonNode order, Instant now) {
+    return now.isBefore(shownAt(order).plus(LIFE));
   }
 
   /** Whether a command has created or followed the order. */

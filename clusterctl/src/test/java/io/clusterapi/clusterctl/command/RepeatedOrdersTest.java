@@ -6,11 +6,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.OperationObjects;
 import io.clusterapi.clusterctl.TestObjects;
 import io.clusterapi.clusterctl.command.options.Terminal;
+import io.clusterapi.clusterctl.progress.Receipts;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.OperationKinds;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.Manifests;
+import io.clusterapi.model.operations.EtcdSnapshot;
 import io.clusterapi.model.waiting.Phrases;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -51,10 +53,13 @@ class RepeatedOrdersTest extends CommandTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {RESTORE, RESTORE + " --snapshot base", RESTORE + " --take-over", RETIRE})
-  void afterSuccessASecondOrderNeedsAFlagOrAnotherDay(String command) {
+  @ValueSource(strings = {RESTORE, RESTORE + " --snapshot base", RESTORE + " --take-over"})
+  void aSecondRestoreOfTheSameSnapshotNeedsAFlagOrAnotherDay(String command) {
     call(0, command);
-    takeSnapshot("scheduled", "v1.33.4");
+    set(
+        takeSnapshot("last", "v1.33.4"),
+        "/metadata/annotations",
+        EtcdSnapshot.BEFORE_RESTORE + ": first");
 
     assertThat(call(0, command)).contains("Nothing has changed", "--again");
     assertThat(orders()).hasSize(1);
@@ -75,20 +80,67 @@ class RepeatedOrdersTest extends CommandTest {
     ending = "Completed";
 
     call(0, command);
-    call(0, command);
 
     assertThat(orders()).hasSize(expected);
+    call(0, command);
+    assertThat(orders()).hasSize(command.equals(RETIRE) ? expected + 1 : expected);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {RESTORE + NO_WAIT, RETIRE + NO_WAIT})
-  void aDailyScriptThatNeverWaitsGetsOneOrderADay(String command) {
+  @Test
+  void aDailyScriptThatNeverWaitsGetsOneRestoreADay() {
+    String command = RESTORE + NO_WAIT;
     for (int day = 1; day <= 2; day++) {
       call(0, command);
       call(0, command);
       assertThat(orders()).hasSize(day);
       now = now.plus(Duration.ofDays(1));
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"newer, '', 2", "newer, --snapshot base, 1", "base, --snapshot base, 2"})
+  void aRestoreIsARepeatOnlyIfItResolvesToTheSameSnapshot(
+      String taken, String option, int expected) {
+    call(0, RESTORE);
+    takeSnapshot(taken, "v1.33.4");
+
+    call(0, RESTORE + " " + option);
+    call(0, RESTORE + " " + option);
+
+    assertThat(orders()).hasSize(expected);
+    assertThat(orders().get(expected - 1).at("/spec/snapshotName").asText())
+        .isEqualTo(option.isEmpty() ? taken : "base");
+  }
+
+  @Test
+  void aTakeOverForANewerSnapshotIsNoRepeat() {
+    ending = null;
+    call(0, RESTORE + NO_WAIT + " --take-over");
+    takeSnapshot("newer", "v1.33.4");
+
+    assertThat(call(0, RESTORE + NO_WAIT + " --take-over")).contains("snapshot newer");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {RETIRE, RETIRE + NO_WAIT, RETIRE + " --again"})
+  void eachSuccessfulCommandRotates(String command) {
+    call(0, command);
+    call(0, command);
+
+    assertThat(orders()).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({RESTORE + ", 1", RETIRE + ", 2"})
+  void aRoleWithoutPatchIsEnough(String command, int onTheFirstDay) {
+    server.forbidden = request -> request.startsWith("PATCH");
+    assertThat(call(0, command)).contains("Warning");
+    call(0, command);
+    assertThat(orders()).hasSize(onTheFirstDay);
+
+    now = now.plus(Duration.ofDays(1));
+    call(0, command);
+    assertThat(orders()).hasSize(onTheFirstDay + 1);
   }
 
   @Test
@@ -152,13 +204,15 @@ class RepeatedOrdersTest extends CommandTest {
   }
 
   @Test
-  void theLastStepForOneKeyNeverBeginsARotationOfAllKeys() {
+  void anInterruptedLastStepForOneKeyNeverBeginsARotationOfAllKeys() {
     ending = null;
     call(0, ROTATE + NO_WAIT + " --to trust --targets EtcdCA");
     ending = "Completed";
     call(0, RETIRE + " --ignore-token-secrets");
+    loseTheResult();
 
     assertThat(call(0, RETIRE)).contains("Nothing has changed", "EtcdCA");
+    loseTheResult();
     call(0, ROTATE + " --ignore-token-secrets");
     assertThat(orders()).hasSize(1);
 
@@ -175,6 +229,9 @@ class RepeatedOrdersTest extends CommandTest {
     server.put(object(OperationObjects.API_VERSION, "CredentialRotation", "queued"));
     ending = goal.equals("undo") ? "Undone" : "Completed";
     call(0, ROTATE + " --to " + goal);
+    if (goal.equals("retire")) {
+      loseTheResult();
+    }
 
     call(0, ROTATE + " --to " + goal);
 
@@ -239,6 +296,11 @@ class RepeatedOrdersTest extends CommandTest {
             .formatted(phase, now, phase.equals("Refused") ? "Stalled" : "Ready"));
   }
 
+  /** Leaves the first order as a killed command does. */
+  private void loseTheResult() {
+    set(orders().get(0), "/metadata/annotations", Receipts.ANNOTATION + ": " + Receipts.PENDING);
+  }
+
   private void breakControlPlane(String message) {
     set(
         first("KubeadmControlPlane"),
@@ -247,7 +309,7 @@ class RepeatedOrdersTest extends CommandTest {
             .formatted(message, now.plusSeconds(1)));
   }
 
-  private void takeSnapshot(String name, String version) {
+  private ObjectNode takeSnapshot(String name, String version) {
     now = now.plusSeconds(60);
     ObjectNode snapshot = object(OperationObjects.API_VERSION, "EtcdSnapshot", name);
     set(
@@ -255,6 +317,7 @@ class RepeatedOrdersTest extends CommandTest {
         "/status",
         "{kubernetesVersion: %s, conditions: [{type: Ready, status: 'True'}]}".formatted(version));
     server.put(snapshot);
+    return snapshot;
   }
 
   private List<ObjectNode> orders() {

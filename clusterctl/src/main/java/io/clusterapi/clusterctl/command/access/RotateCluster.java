@@ -103,8 +103,9 @@ final class RotateCluster implements Runnable {
         order
             .findRecent(rotations, cluster)
             .filter(last -> !again && couldHaveEnded(last))
+            .filter(last -> goal == Goal.Undo || Receipts.isPending(last))
             .filter(last -> running.isEmpty() || wasQueuedBehind(running.get(), last));
-    if (repeated.isPresent()) {
+    if (repeated.isPresent() && order.acceptRepeat(repeated.get())) {
       order.showAgain(
           repeated.get(),
           "Its targets were %s. If you mean another rotation, add --again."

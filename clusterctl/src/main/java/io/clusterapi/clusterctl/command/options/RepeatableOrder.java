@@ -2,11 +2,13 @@ package io.clusterapi.clusterctl.command.options;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.ApiFailure;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.OperationObjects;
 import io.clusterapi.clusterctl.progress.OperationClient;
 import io.clusterapi.clusterctl.progress.Receipts;
 import io.clusterapi.model.move.MovingObjects;
+import java.net.HttpURLConnection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +22,7 @@ public record RepeatableOrder(
   /** The ended order that this command may repeat. */
   public Optional<ObjectNode> findRecent(List<ObjectNode> orders, ObjectNode cluster) {
     // A leaked key must not stay because somebody interrupted a rotation's command months ago.
-    boolean unlimited = options.waits() && kind.equals("EtcdRestore");
+    boolean unlimited = options.waits() && isRestore();
     return Receipts.findRecent(orders, cluster, unlimited, terminal.clock().instant());
   }
 
@@ -48,13 +50,39 @@ public record RepeatableOrder(
 
   /** Prints the result, if the user waits for it. */
   public void await(String name, Function<ObjectNode, String> describe) {
-    options
-        .await(terminal, client, kind, name)
-        .ifPresent(
-            done -> {
-              terminal.out().println(describe.apply(done));
-              tryToNote(name, terminal.clock().instant().toString());
-            });
+    Optional<ObjectNode> done = options.await(terminal, client, kind, name);
+    done.map(describe).ifPresent(terminal.out()::println);
+    if (notesResult()) {
+      tryToNote(name, terminal.clock().instant().toString());
+    }
+  }
+
+  /**
+   * Notes that this command shows the result of an ended order. False if it must begin a new one:
+   * the receipts of a user who may not patch stay pending, and prove no interruption.
+   */
+  public boolean acceptRepeat(ObjectNode ended) {
+    if (!notesResult() || !Receipts.isPending(ended)) {
+      return true;
+    }
+    try {
+      note(MovingObjects.name(ended), terminal.clock().instant().toString());
+      return true;
+    } catch (ApiFailure failure) {
+      if (failure.code() != HttpURLConnection.HTTP_FORBIDDEN) {
+        throw failure;
+      }
+      return isRestore() && Receipts.isRecent(ended, terminal.clock().instant());
+    }
+  }
+
+  /** Without a wait, a restore's hours count from its end. */
+  private boolean notesResult() {
+    return options.waits() || !isRestore();
+  }
+
+  private boolean isRestore() {
+    return kind.equals("EtcdRestore");
   }
 
   /** Answers a repeat with the result of the first command. */
@@ -67,10 +95,6 @@ public record RepeatableOrder(
             Receipts.finishedAt(ended),
             OperationObjects.describe(ended),
             advice);
-    if (options.waits() && Receipts.isPending(ended)) {
-      // A failure counts here. Otherwise a script would succeed for ever without a new order.
-      note(MovingObjects.name(ended), terminal.clock().instant().toString());
-    }
   }
 
   /** A user may follow an order without the right to change it. */

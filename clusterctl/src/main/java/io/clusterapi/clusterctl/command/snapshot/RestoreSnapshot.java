@@ -101,11 +101,13 @@ final class RestoreSnapshot implements Runnable {
     Optional<ObjectNode> repeated =
         order
             .findRecent(restores, cluster)
-            .filter(last -> !again && running.isEmpty() && isAsked(last))
+            .filter(last -> !again && running.isEmpty() && isRepeatOf(last, client, cluster))
             .filter(last -> !declaredSpec || last.at("/spec/useDeclaredSpec").asBoolean());
-    if (running.isPresent() && !replaces(running.get())) {
+    if (running.isPresent() && !replaces(running.get(), client, cluster)) {
       order.await(follow(order, running.get()), OperationObjects::describe);
-    } else if (repeated.isPresent() && checkStillRestored(client, cluster, repeated.get())) {
+    } else if (repeated.isPresent()
+        && checkStillRestored(client, cluster, repeated.get())
+        && order.acceptRepeat(repeated.get())) {
       order.showAgain(repeated.get(), AGAIN);
     } else {
       order.await(begin(order, cluster, running), OperationObjects::describe);
@@ -120,8 +122,21 @@ final class RestoreSnapshot implements Runnable {
         && spec.path("waive").valueStream().map(JsonNode::asText).toList().containsAll(waived);
   }
 
-  private boolean replaces(ObjectNode running) {
-    return takeOver && (again || !tookOver(running) || !isAsked(running));
+  /** Whether the options resolve to the snapshot of that restore, or no longer to any. */
+  private boolean isRepeatOf(ObjectNode restore, OperationClient client, ObjectNode cluster) {
+    return isAsked(restore)
+        && findSnapshot(client, cluster).map(snapshot -> uses(restore, snapshot)).orElse(true);
+  }
+
+  /** A newer snapshot may have the name of a deleted one. */
+  private static boolean uses(ObjectNode restore, ObjectNode snapshot) {
+    return MovingObjects.name(snapshot).equals(restore.at("/spec/snapshotName").asText())
+        && (!restore.path("status").has("finishedAt")
+            || !OperationObjects.takenAt(snapshot).isAfter(Receipts.finishedAt(restore)));
+  }
+
+  private boolean replaces(ObjectNode running, OperationClient client, ObjectNode cluster) {
+    return takeOver && (again || !tookOver(running) || !isRepeatOf(running, client, cluster));
   }
 
   private static boolean tookOver(ObjectNode restore) {
@@ -222,16 +237,19 @@ final class RestoreSnapshot implements Runnable {
     return order.create(spec, takeOver ? Map.of(TAKES_OVER, "true") : Map.of());
   }
 
-  private ObjectNode chooseSnapshot(OperationClient client, ObjectNode cluster) {
+  private Optional<ObjectNode> findSnapshot(OperationClient client, ObjectNode cluster) {
     return OperationObjects.findNewest(
-            client.list("EtcdSnapshot").stream()
-                .filter(
-                    one ->
-                        snapshotName == null
-                            ? consent.covers(one, cluster)
-                                && !OperationObjects.isTakenByRestore(one)
-                            : snapshotName.equals(MovingObjects.name(one)))
-                .toList())
+        client.list("EtcdSnapshot").stream()
+            .filter(
+                one ->
+                    snapshotName == null
+                        ? consent.covers(one, cluster) && !OperationObjects.isTakenByRestore(one)
+                        : snapshotName.equals(MovingObjects.name(one)))
+            .toList());
+  }
+
+  private ObjectNode chooseSnapshot(OperationClient client, ObjectNode cluster) {
+    return findSnapshot(client, cluster)
         .orElseThrow(
             () ->
                 new Failure(
