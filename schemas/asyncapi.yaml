@@ -6539,7 +6539,7 @@ components:
           description: "Revision of the sending service, decimal. It also orders tombstones."
     Submission:
       type: object
-      description: Headers of a manifest that is sent as text. The gateway refuses any other header that begins with capi-.
+      description: Headers of a manifest that is sent as text. The gateway rejects a misspelled one. Any other header that begins with capi- gets a warning.
       properties:
         capi-action:
           type: string

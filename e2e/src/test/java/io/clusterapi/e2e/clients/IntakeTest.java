@@ -81,13 +81,13 @@ class IntakeTest {
     kcat("headers", MAP.formatted("headers", "a"));
     kcat("headers", MAP.formatted("headers", "b"), "capi-dry-run=true");
     kcat("headers", MAP.formatted("headers", "a"), "capi-action=delete", "capi-dry-run=true");
-    kcat("headers", MAP.formatted("headers", "a"), "capi-action=delete", "capi-cascade=orphan");
+    kcat("headers", MAP.formatted("headers", "a"), "capi-action=delete", "capi-namespce=other");
 
     List<ManifestResult> results = awaitResults("headers", 4);
 
     assertThat(value("headers")).hasValue("a");
     assertThat(results).extracting(ManifestResult::getCode).containsExactly(201, 200, 200, 400);
-    assertThat(results.get(3).getMessage()).contains("capi-cascade");
+    assertThat(results.get(3).getMessage()).contains("capi-namespce");
   }
 
   @Test
@@ -100,6 +100,19 @@ class IntakeTest {
         .extracting(ManifestResult::getSubmission)
         .containsOnly("my-change-17");
     assertThat(value("reused")).hasValue("a");
+  }
+
+  @Test
+  void aSenderMayReuseAnId() throws IOException {
+    for (String action : List.of("apply", "delete", "apply", "apply")) {
+      kcat("one-id", MAP.formatted("one-id", "a"), "capi-id=1", "capi-action=" + action);
+    }
+
+    List<ManifestResult> results = awaitResults("one-id", 4);
+
+    assertThat(results).extracting(ManifestResult::getCode).containsExactly(201, 200, 201, 200);
+    assertThat(results.get(3).getReason()).isEqualTo("Repeated");
+    assertThat(value("one-id")).hasValue("a");
   }
 
   @Test

@@ -287,7 +287,7 @@ public final class AsyncApi {
   private static ObjectNode submission() {
     ObjectNode schema =
         object(
-            "Headers of a manifest that is sent as text. The gateway refuses any other header that begins with capi-.");
+            "Headers of a manifest that is sent as text. The gateway rejects a misspelled one. Any other header that begins with capi- gets a warning.");
     schema.set("properties", strings(SUBMISSION));
     return schema;
   }

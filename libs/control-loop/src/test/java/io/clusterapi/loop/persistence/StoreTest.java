@@ -37,6 +37,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -63,6 +64,19 @@ class StoreTest extends StoreFixture {
     assertThat(made.object().at("/metadata/generation").asLong()).isEqualTo(1);
     assertThat(made.object().at("/metadata/uid").asText()).isEqualTo(made.uid());
     assertThat(find("a")).contains(made);
+  }
+
+  @Test
+  void eachChangeOfAnIdsContentIsAGenerationThatARedeliveryKeeps() {
+    Inbox inbox = new Inbox(pool);
+    List<String> contents = List.of("a", "a", "b", "a", "a", "a");
+    IntFunction<String> deliver =
+        at -> await(inbox.register(name("id"), name(contents.get(at)), name("record" + at)));
+
+    List<String> generations = IntStream.of(0, 1, 2, 3, 4, 1, 2, 5).mapToObj(deliver).toList();
+
+    assertThat(generations.get(0)).isEmpty();
+    assertThat(generations).map(generations::indexOf).containsExactly(0, 0, 2, 3, 3, 0, 2, 3);
   }
 
   @Test

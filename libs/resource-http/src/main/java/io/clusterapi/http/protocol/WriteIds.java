@@ -13,7 +13,8 @@ public final class WriteIds {
 
   /**
    * The call that stores the ids in {@code take}, and answers those of {@code find} in {@code
-   * found}.
+   * found}. With {@code use}, it instead registers the {@code content} that a {@code record} gives
+   * an {@code id}, and answers its {@code generation}.
    */
   public static final String CALL = "write-ids";
 

@@ -28,6 +28,13 @@ class WriteIdsCall implements InternalCall {
   public Uni<ObjectNode> answer(JsonNode request) {
     List<String> take = texts(request.path("take"));
     ObjectNode answer = Mapper.json().createObjectNode();
+    JsonNode use = request.path("use");
+    if (use.isObject()) {
+      return inbox
+          .register(
+              use.path("id").asText(), use.path("content").asText(), use.path("record").asText())
+          .map(generation -> answer.put("generation", generation));
+    }
     // The insert waits for a running commit with the same id, so the search sees that commit.
     return (take.isEmpty() ? Uni.createFrom().voidItem() : inbox.take(take))
         .chain(() -> inbox.taken(texts(request.path("find"))))

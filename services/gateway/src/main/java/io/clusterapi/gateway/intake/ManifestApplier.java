@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /** Applies or deletes the objects of a submission with the same admission as over HTTP. */
@@ -92,10 +93,18 @@ final class ManifestApplier {
           Results.refuseWhole(submission.id(), submission.action(), explain(submission, e)));
     }
     Retries retries = new Retries(vertx, System.nanoTime() + retryFor.toNanos());
+    Future<WriteOnce.Registered> registration =
+        once.register(submission, retries)
+            .otherwise(
+                failure ->
+                    new WriteOnce.Registered(submission, Answer.of(explain(submission, failure))));
     Promise<Void> done = Promise.promise();
     runInTurn(
         IntStream.range(0, objects.size()).iterator(),
-        index -> answer(submission, objects, index, retries).compose(publish),
+        index ->
+            registration
+                .compose(registered -> answer(registered, objects, index, retries))
+                .compose(publish),
         done);
     return done.future();
   }
@@ -142,7 +151,8 @@ final class ManifestApplier {
   }
 
   private Future<ManifestResult> answer(
-      Submission submission, List<ManifestObject> objects, int index, Retries retries) {
+      WriteOnce.Registered registered, List<ManifestObject> objects, int index, Retries retries) {
+    Submission submission = registered.submission();
     ManifestObject object = objects.get(index);
     ManifestResult.Builder result =
         ManifestResult.newBuilder()
@@ -151,10 +161,11 @@ final class ManifestApplier {
             .setIndex(index)
             .setTotal(objects.size())
             .setAction(submission.action())
+            .setWarnings(submission.warnings())
             .setKind(object.kind())
             .setName(object.name());
     return Future.succeededFuture()
-        .compose(now -> submit(submission, newCall(submission, object), result, retries))
+        .compose(now -> submit(registered, newCall(submission, object), result, retries))
         .otherwise(failure -> Results.refuse(result, Answer.of(explain(submission, failure))))
         .map(filled -> Results.redact(filled, object));
   }
@@ -216,7 +227,11 @@ final class ManifestApplier {
   }
 
   private Future<ManifestResult.Builder> submit(
-      Submission submission, ApiCall call, ManifestResult.Builder result, Retries retries) {
+      WriteOnce.Registered registered,
+      ApiCall call,
+      ManifestResult.Builder result,
+      Retries retries) {
+    Submission submission = registered.submission();
     result.setNamespace(call.namespace());
     Future<Answer> before =
         call.isApply()
@@ -229,8 +244,7 @@ final class ManifestApplier {
                     checkNamespaceAndSend(write)
                         .otherwise(failure -> Answer.of(explain(submission, failure))));
     return before
-        .compose(
-            read -> once.run(call, WriteOnce.Ids.of(submission, result.getIndex()), retries, send))
+        .compose(read -> once.run(call, registered, result.getIndex(), retries, send))
         .map(
             reply -> {
               // A repeat is recorded too: the gateway that wrote may have died before its record.
@@ -249,7 +263,11 @@ final class ManifestApplier {
     if (!WriteOnce.succeeded(call, reply)) {
       return Results.refuse(result, reply);
     }
-    result.setOutcome(Outcome.UNCHANGED).setCode(reply.code()).setWarnings(reply.warnings());
+    result
+        .setOutcome(Outcome.UNCHANGED)
+        .setCode(reply.code())
+        .setWarnings(
+            Stream.concat(result.getWarnings().stream(), reply.warnings().stream()).toList());
     if (reply.code() == WriteOnce.REPEATED) {
       return result
           .setCode(200)

@@ -10,6 +10,7 @@ import io.clusterapi.planning.ChildNames;
 import io.clusterapi.schemas.CloudEvents;
 import io.clusterapi.schemas.EventCodec;
 import io.clusterapi.schemas.KnownSchemas;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.apache.avro.Schema;
@@ -22,6 +23,8 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  * @param namespace the namespace of objects that name none
  * @param identity is the same in each repeat that the sender makes
  * @param position is the same only when Kafka delivers this record again
+ * @param senderId is the same for each content that a sender gives this id; empty without an id
+ * @param warnings for each of its results
  */
 record Submission(
     String id,
@@ -30,7 +33,9 @@ record Submission(
     String namespace,
     boolean dryRun,
     String identity,
-    String position) {
+    String position,
+    String senderId,
+    List<String> warnings) {
   /** Each result repeats the key and the id. */
   private static final int LONGEST_ID = 4096;
 
@@ -65,15 +70,19 @@ record Submission(
               "",
               headers.text(SubmissionHeaders.NAMESPACE),
               headers.dryRun()),
-          record.value());
+          record.value(),
+          headers.warnings());
     }
     ManifestSubmitted fields = decode(record.value(), codec);
     headers.requireAgreement(fields);
-    return of(record, fields, fields.getManifest().getBytes(UTF_8));
+    return of(record, fields, fields.getManifest().getBytes(UTF_8), headers.warnings());
   }
 
   private static Submission of(
-      ConsumerRecord<byte[], byte[]> record, ManifestSubmitted fields, byte[] manifest) {
+      ConsumerRecord<byte[], byte[]> record,
+      ManifestSubmitted fields,
+      byte[] manifest,
+      List<String> warnings) {
     String key = record.key() == null ? "" : new String(record.key(), UTF_8);
     if (Math.max(key.length(), fields.getId().length()) > LONGEST_ID) {
       throw new Unreadable(
@@ -98,7 +107,11 @@ record Submission(
         namespace,
         fields.getDryRun(),
         chosen.isEmpty() ? position : ChildNames.token(content, chosen),
-        position);
+        position,
+        chosen.isEmpty()
+            ? ""
+            : ChildNames.token(key, header(record, "ce_source"), namespace, chosen),
+        warnings);
   }
 
   /** Refuses a record under the id that its sender waits for, as far as that can be read. */

@@ -4,10 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterapi.events.ManifestAction;
 import io.clusterapi.events.ManifestSubmitted;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.Headers;
 
@@ -20,14 +27,17 @@ final class SubmissionHeaders {
 
   private static final List<String> KNOWN = List.of(ACTION, DRY_RUN, ID, NAMESPACE);
 
-  /** Also matches wrong spellings, and any guess at a dry run. */
-  private static final Pattern OURS =
-      Pattern.compile("(?i)^\\s*(x.)?capi([^a-z]|action|namespace|id)|dry.?run");
+  private static final Pattern PREFIX =
+      Pattern.compile("(?i)^\\s*(x.)?capi(?=[^a-z]|action|namespace|id)");
+
+  private static final Pattern ANY_DRY_RUN = Pattern.compile("(?i)dry.?run");
+  private static final int MOST_WARNINGS = 10;
 
   private final Map<String, String> values = new HashMap<>();
+  private final Set<String> ignored = new LinkedHashSet<>();
 
   /**
-   * @throws Submission.Unreadable for a header that the gateway would not obey
+   * @throws Submission.Unreadable for a misspelled header, or one with two values
    */
   SubmissionHeaders(Headers headers) {
     for (Header header : headers) {
@@ -37,12 +47,51 @@ final class SubmissionHeaders {
         if (!values.computeIfAbsent(name, first -> value).equals(value)) {
           throw new Submission.Unreadable("header " + name + ": found two values; send one");
         }
-      } else if (OURS.matcher(name).find()) {
+      } else if (isNearMiss(name)) {
         throw new Submission.Unreadable(
             "header %s is unknown; remove it, or use one of %s"
                 .formatted(name, String.join(", ", KNOWN)));
+      } else if (ignored.size() < MOST_WARNINGS && PREFIX.matcher(name).find()) {
+        ignored.add(name);
       }
     }
+  }
+
+  /** Ignoring such a header could turn a dry run into a change, or change another object. */
+  private static boolean isNearMiss(String name) {
+    if (ANY_DRY_RUN.matcher(name).find()) {
+      return true;
+    }
+    Matcher prefix = PREFIX.matcher(name);
+    if (!prefix.find()) {
+      return false;
+    }
+    String word = name.substring(prefix.end()).toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
+    return word.equals("id")
+        || word.equals("ns")
+        || Stream.of("action", "namespace", "dryrun").anyMatch(known -> isTypo(word, known));
+  }
+
+  /** Whether at most one letter is missing, added, wrong or misplaced. */
+  private static boolean isTypo(String word, String known) {
+    return word.length() <= known.length() + 1
+        && !Collections.disjoint(shortenings(word), shortenings(known));
+  }
+
+  /** The word itself, and the word without each of its letters. */
+  private static List<String> shortenings(String word) {
+    return IntStream.rangeClosed(0, word.length())
+        .mapToObj(at -> new StringBuilder(word).delete(at, at + 1).toString())
+        .toList();
+  }
+
+  List<String> warnings() {
+    return ignored.stream()
+        .map(
+            name ->
+                "header %s is unknown and has no effect; the gateway reads %s"
+                    .formatted(Results.cut(name), String.join(", ", KNOWN)))
+        .toList();
   }
 
   String text(String name) {

@@ -34,10 +34,17 @@ final class WriteOnce {
    * @param applied is stored after a success, and stops every repeat
    * @param tried is also stored after a refusal, and stops only the same record
    */
-  record Ids(String applied, String tried) {
-    static Ids of(Submission submission, int index) {
+  private record Ids(String applied, String tried) {}
+
+  /**
+   * @param registration the answer of {@link #register}
+   */
+  record Registered(Submission submission, Answer registration) {
+    private Ids ids(int index) {
+      // The first generation is empty, so the ids that release 0.6 stored still count.
+      String generation = registration.body().path("generation").asText("");
       return new Ids(
-          "applied:" + submission.identity() + ":" + index,
+          "applied:" + submission.identity() + generation + ":" + index,
           "tried:" + submission.position() + ":" + index);
     }
   }
@@ -51,12 +58,40 @@ final class WriteOnce {
     this.store = store;
   }
 
+  /**
+   * Notes the latest content of the sender's id. One service keeps it for all, since the deletion
+   * of one service's object may take those of others with it.
+   */
+  Future<Registered> register(Submission submission, Retries retries) {
+    if (submission.senderId().isEmpty() || submission.dryRun()) {
+      return Future.succeededFuture(new Registered(submission, empty(200)));
+    }
+    ObjectNode request = Mapper.json().createObjectNode();
+    request
+        .putObject("use")
+        .put("id", submission.senderId())
+        .put("content", submission.identity())
+        .put("record", submission.position());
+    return retries
+        .send(() -> store.call(Owner.CONTROLPLANE, request))
+        .map(answer -> new Registered(submission, answer.code() == 404 ? empty(200) : answer));
+  }
+
   Future<Answer> run(
-      ApiCall write, Ids ids, Retries retries, Function<ApiCall, Future<Answer>> send) {
+      ApiCall write,
+      Registered submission,
+      int index,
+      Retries retries,
+      Function<ApiCall, Future<Answer>> send) {
     if (write.isDryRun()) {
       return send.apply(write);
     }
     Owner owner = write.kind().owner();
+    Ids ids = submission.ids(index);
+    if (!submission.registration().ok()) {
+      remember(owner, ids.tried());
+      return Future.succeededFuture(submission.registration());
+    }
     return retries
         .send(() -> exchange(owner, ids))
         .compose(

@@ -2,14 +2,11 @@ package io.clusterapi.gateway.intake;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.embedded.test.Patience;
 import io.clusterapi.events.FieldProblem;
 import io.clusterapi.events.ManifestAction;
 import io.clusterapi.events.ManifestResult;
 import io.clusterapi.events.Outcome;
-import io.clusterapi.gateway.api.Answer;
 import io.clusterapi.gateway.api.Host;
 import io.clusterapi.gateway.api.Namespaces;
 import io.clusterapi.gateway.routing.Forwarding;
@@ -35,11 +32,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ManifestApplierTest {
   private static final String MANIFEST =
@@ -59,7 +57,8 @@ class ManifestApplierTest {
   private final List<String> audited = new CopyOnWriteArrayList<>();
   private final List<String> used = new CopyOnWriteArrayList<>();
   private final ApiServer server = new ApiServer(Kinds.ownedBy(Owner.CONTROLPLANE));
-  private volatile WriteOnce.IdStore idStore = this::exchange;
+  private final FakeIdStore ids = new FakeIdStore(server.store().inbox());
+  private volatile WriteOnce.IdStore idStore = ids;
   private volatile boolean leaving = true;
   private long offset;
   private ManifestApplier applier = newApplier(server.url(), Duration.ofMillis(600));
@@ -303,7 +302,7 @@ class ManifestApplierTest {
       idStore =
           (owner, request) ->
               request.path("take").isEmpty()
-                  ? exchange(owner, request)
+                  ? ids.call(owner, request)
                   : Future.failedFuture(ApiFailure.badRequest("dead"));
       deliver(record);
       restart();
@@ -322,7 +321,7 @@ class ManifestApplierTest {
         (owner, request) ->
             request.path("take").isEmpty()
                 ? Future.succeededFuture(WriteOnce.empty(200))
-                : exchange(owner, request);
+                : ids.call(owner, request);
 
     assertThat(deliver(first).get(0).getReason()).isEqualTo("Repeated");
     assertThat(stored()).hasValue("b");
@@ -334,7 +333,7 @@ class ManifestApplierTest {
     Submission[] records = {set("a"), set("b")};
     idStore = (owner, request) -> Future.succeededFuture(WriteOnce.empty(503));
     assertThat(deliver(records[0]).get(0).getCode()).isEqualTo(503);
-    idStore = this::exchange;
+    idStore = ids;
     deliver(records[1]);
     restart();
 
@@ -352,6 +351,30 @@ class ManifestApplierTest {
     assertThat(deliver(refused, set("a", headers)))
         .extracting(ManifestResult::getCode)
         .containsExactly(409, 201);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"capi-action=apply", "capi-action=delete"})
+  void aReusedIdAppliesItsEarlierContentAgainButARedeliveryDoesNot(String action) {
+    String id = "capi-id=1";
+    Submission[] records = {set("a", id), set("a", id), set("b", id, action), set("a", id)};
+    deliver(records);
+    assertThat(stored()).hasValue("a");
+
+    deliver(set("c"), set("d", id, "capi-dry-run=true"));
+    restart();
+    assertThat(deliver(records[1], records[2], records[3], set("a", id)))
+        .extracting(ManifestResult::getReason)
+        .containsOnly("Repeated");
+    assertThat(stored()).hasValue("c");
+  }
+
+  @Test
+  void anUnknownHeaderIsAWarning() {
+    ManifestResult result = deliver(set("a", "capi-actor=ci", "capi-uid=7", "b3=1")).get(0);
+
+    assertThat(result.getWarnings()).hasSize(2).first().asString().contains("capi-actor");
+    assertThat(stored()).hasValue("a");
   }
 
   @Test
@@ -428,21 +451,8 @@ class ManifestApplierTest {
   }
 
   private void restart() {
-    idStore = this::exchange;
+    idStore = ids;
     applier = newApplier(server.url(), Duration.ZERO);
-  }
-
-  private Future<Answer> exchange(Owner owner, ObjectNode request) {
-    Set<String> inbox = server.store().inbox();
-    request.path("take").forEach(id -> inbox.add(id.asText()));
-    Answer answer = WriteOnce.empty(200);
-    request
-        .path("find")
-        .valueStream()
-        .map(JsonNode::asText)
-        .filter(inbox::contains)
-        .forEach(answer.body().putArray("found")::add);
-    return Future.succeededFuture(answer);
   }
 
   private List<ManifestResult> deliver(Submission... submissions) {

@@ -27,7 +27,10 @@ class SubmissionTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "capi-force=false",
+        "capi-acton=delete",
+        "capi-namepsace=a",
+        "capi-ns=a",
+        "capi-dry-rn=true",
         "Capi-Action=delete",
         "capi_namespace=a",
         "X-Capi-Id=1",
