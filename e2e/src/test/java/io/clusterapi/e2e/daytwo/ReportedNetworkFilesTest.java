@@ -221,16 +221,18 @@ class ReportedNetworkFilesTest {
     Map<String, String> ids = new CompanyNetworks(stack).makeVpc();
     user.apply(text, ids);
     TestCluster cluster = cluster("onezone");
-    user.await("a Machine for another zone", () -> outsideFirstZone(cluster).findAny().isPresent());
-    ObjectNode refused = outsideFirstZone(cluster).findAny().orElseThrow();
-    String name = refused.at("/metadata/name").asText();
-
+    cluster.awaitReady(3, 0);
+    assertThat(cluster.machines())
+        .extracting(machine -> machine.at("/status/failureDomain").asText())
+        .containsOnly("eu-central-1a");
+    String name =
+        outsideFirstZone(cluster)
+            .findAny()
+            .orElseThrow()
+            .at("/spec/infrastructureRef/name")
+            .asText();
     user.awaitStatus(
-        CORE,
-        "Machine",
-        name,
-        "is in eu-central-1a, but the Machine's failure domain is " + zone(refused));
-    assertThat(stack.ledger().live("onezone", "instance")).hasSize(cluster.machines().size() - 1);
+        AWS, "AWSMachine", name, "spec.subnet.id keeps this control plane in eu-central-1a");
 
     user.apply(
         "{apiVersion: %s, kind: AWSMachineTemplate, metadata: {name: spread}, spec: {template: {spec: {instanceType: m5.large, iamInstanceProfile: control-plane.cluster-api-provider-aws.sigs.k8s.io}}}}"
@@ -240,7 +242,6 @@ class ReportedNetworkFilesTest {
         "KubeadmControlPlane",
         "onezone",
         "spec: {machineTemplate: {spec: {infrastructureRef: {name: spread}}}}");
-    stack.api().delete(CORE, "Machine", user.namespace(), name);
     user.await(
         "a host in each zone",
         () ->

@@ -41,6 +41,12 @@ class AwsCheckTest extends CheckContract<AwsFixture> {
   }
 
   @Test
+  void thePolicyOfAnEarlierReleasePasses() {
+    withheld.addAll(List.of("ec2:DescribeDhcpOptions", "ec2:ModifyNetworkInterfaceAttribute"));
+    assertThat(check()).isEmpty();
+  }
+
+  @Test
   void aMissingRightIsNamed() {
     withheld.add("ec2:CreateNatGateway");
     assertFailed(check(), "AWSCluster spec.identityRef", "ec2:CreateNatGateway");
@@ -140,15 +146,15 @@ servicequotas:GetServiceQuota | quota
   }
 
   @Test
-  void theSubnetOfAControlPlaneMustFitEachOfItsFailureDomains() {
+  void aControlPlaneNeedsOneServedSubnetOrFiltersForEachFailureDomain() {
     UsersNetwork network = network();
     String first = network.subnet('a');
-    AWSCluster cluster = network.cluster(first, network.subnet('b'), network.subnet('c'));
+    String second = network.subnet('b');
+    AWSCluster cluster = network.cluster(first, second, network.subnet('c'));
     String field = "AWSMachineTemplate spec.template.spec.subnet.";
     String others = "eu-central-1b, eu-central-1c";
 
-    assertFailed(
-        checkSuccessor(List.of(cluster, AwsFiles.templateIn(first))), field + "id", others);
+    assertThat(checkSuccessor(List.of(cluster, AwsFiles.templateIn(first)))).isEmpty();
     assertFailed(
         checkSuccessor(List.of(cluster, AwsFiles.templateInZone("*-1a"))).stream()
             .filter(one -> one.subject().equals(Subjects.PLACEMENT))
@@ -162,6 +168,10 @@ servicequotas:GetServiceQuota | quota
     assertThat(checkSuccessor(List.of(cluster, AwsFiles.templateIn(first))))
         .as("only the load balancer's zone takes API servers")
         .isEmpty();
+    assertFailed(
+        checkSuccessor(List.of(cluster, AwsFiles.templateIn(second))),
+        field + "id",
+        "load balancer");
   }
 
   @Test

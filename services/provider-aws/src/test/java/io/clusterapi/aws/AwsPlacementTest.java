@@ -85,6 +85,29 @@ class AwsPlacementTest extends OnSimulator<AwsFixture> {
   }
 
   @Test
+  void aControlPlaneRunsInTheZoneOfItsSubnetWithAWarning() {
+    String subnet = network.subnet('a');
+    ProviderRun run =
+        provisioned(network.cluster(subnet, network.subnet('b')), AwsFiles.templateIn(subnet));
+    run.provision("cp-0", true, B);
+    // Release 0.6 left a control plane's Machine in the same state as this worker.
+    run.provision("cp-1", false, B);
+    untilSaid(run, "spec.subnet.id", A, B);
+    run.during(Duration.ofSeconds(10));
+    run.edit(
+        run.object(AWSMachine.class, "cp-1"), next -> Marks.label(next, Marks.CONTROL_PLANE, ""));
+    run.during(Duration.ofMinutes(1));
+
+    assertThat(made("instance")).isEqualTo(2);
+    assertThat(run.machine("cp-0").getFailureDomain()).isEqualTo(A);
+    assertThat(run.complaints())
+        .hasSize(2)
+        .allSatisfy(
+            text -> assertThat(text).contains(HostPlacement.CONDITION, "spec.subnet.id", A, B));
+    run.delete();
+  }
+
+  @Test
   void addedSubnetsAreUsedAndRemovedOnesGetNoNewHosts() {
     List<String> ofB = twoSubnets('b');
     String first = ofB.get(1);

@@ -13,6 +13,8 @@ import io.clusterapi.model.infrastructure.aws.AWSMachine;
 import io.clusterapi.model.infrastructure.aws.AWSMachineStatus;
 import io.clusterapi.model.infrastructure.aws.AWSMachineTemplate;
 import io.clusterapi.provider.boot.BootWatch;
+import io.clusterapi.provider.lifecycle.HostPlacement;
+import io.clusterapi.provider.lifecycle.HostRequest;
 import io.clusterapi.provider.lifecycle.InfraClusterController.Refusal;
 import io.clusterapi.provider.lifecycle.InfraMachineController;
 import io.clusterapi.provider.lifecycle.InfraMachineController.HostContext;
@@ -131,8 +133,11 @@ public final class AwsMachineController
                   conditions.isFalse(
                       AwsConditions.INSTANCE, Severity.Warning, "InstanceProvisionFailed", why));
     }
-    conditions.reportPlacement(
-        context.request(), instance.map(part -> part.attribute("zone")).orElse(""));
+    placement(
+        object,
+        conditions,
+        context.request(),
+        instance.map(part -> part.attribute("zone")).orElse(""));
     if (instance.map(part -> part.id() != null).orElse(false)) {
       conditions.isTrue(AwsConditions.MACHINE_SECURITY_GROUPS);
     }
@@ -147,6 +152,24 @@ public final class AwsMachineController
     }
     status.conditions =
         conditions.reportBoot(plan.parts()).summarize(AwsConditions.OF_MACHINES).list();
+  }
+
+  private static void placement(
+      AWSMachine object, V1Beta1Conditions conditions, HostRequest request, String zone) {
+    var subnet = object.getSpec().subnet;
+    if (request.controlPlane()
+        && subnet != null
+        && subnet.id != null
+        && HostPlacement.warning(request, zone).isPresent()) {
+      conditions.isFalse(
+          HostPlacement.CONDITION,
+          Severity.Warning,
+          HostPlacement.REASON,
+          "spec.subnet.id keeps this control plane in %s, although Machine %s was meant for %s. To survive the loss of a zone, use a new template without spec.subnet, or with filters that match a subnet in each zone"
+              .formatted(zone, request.machine(), request.failureDomain()));
+    } else {
+      conditions.reportPlacement(request, zone);
+    }
   }
 
   private static void observations(AWSMachine object, PartState instance, Parts cluster) {

@@ -25,13 +25,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The questions of a check on AWS. */
 public final class AwsCheck implements CheckRules {
-  /** Without this right, a machine only lacks its name in the VPC's DHCP domain. */
-  private static final String OPTIONAL_RIGHT = "ec2:DescribeDhcpOptions";
+  /**
+   * Policies for release 0.5 lack these. Without them, a machine has no name in the VPC's DHCP
+   * domain, and one with several interfaces keeps its security groups.
+   */
+  private static final Set<String> OPTIONAL_RIGHTS =
+      Set.of("ec2:DescribeDhcpOptions", "ec2:ModifyNetworkInterfaceAttribute");
 
   /** The caller's ARN. */
   public record Caller() implements Query<String> {}
@@ -80,7 +85,6 @@ public final class AwsCheck implements CheckRules {
         needed.apply(feature -> ownNetwork || !feature.equals("network")).stream()
             .filter(right -> right.resource().equals("*") && right.condition().isEmpty())
             .map(ProviderPolicy.Right::action)
-            .filter(action -> !action.equals(OPTIONAL_RIGHT))
             .distinct()
             .sorted()
             .toList();
@@ -94,13 +98,19 @@ public final class AwsCheck implements CheckRules {
             question,
             cluster.account(),
             new Denied(actions),
-            denied -> {
+            all -> {
+              Map<String, Boolean> denied = new TreeMap<>(all);
+              if (denied.keySet().removeAll(OPTIONAL_RIGHTS) && denied.isEmpty()) {
+                return question.passed(
+                    "IAM allows the required actions, but may deny the optional "
+                        + Complaints.list(new TreeSet<>(all.keySet())));
+              }
               if (denied.isEmpty()) {
                 return question.passed(
                     "IAM allows the %d actions that need no particular resource"
                         .formatted(actions.size()));
               }
-              String names = Complaints.list(new TreeSet<>(denied.keySet()));
+              String names = Complaints.list(denied.keySet());
               return denied.containsValue(true)
                   ? question.failed("IAM does not allow " + names)
                   : question.unknown(
@@ -271,7 +281,7 @@ public final class AwsCheck implements CheckRules {
     return probes;
   }
 
-  /** The next Machine of a control plane may get any of its failure domains, so all must fit. */
+  /** Filters must fit each failure domain that the next Machine may get. */
   private static Optional<Probe<?>> placement(Site site, Sketch cluster) {
     if (!(site.object() instanceof AWSMachine machine) || machine.getSpec().subnet == null) {
       return Optional.empty();
@@ -307,7 +317,24 @@ public final class AwsCheck implements CheckRules {
             named ? "spec.subnet.id" : "spec.subnet.filters",
             "Use a new template without subnet, or with filters that match a subnet in each failure domain");
     return Optional.of(
-        Probe.of(question, site.account(), query, zones -> fit(question, domains, zones)));
+        Probe.of(
+            question,
+            site.account(),
+            query,
+            zones ->
+                named && group.controlPlane() && !zones.isEmpty()
+                    ? fitOneZone(question, zones.iterator().next(), cluster)
+                    : fit(question, domains, zones)));
+  }
+
+  private static Finding fitOneZone(Question question, String zone, Sketch cluster) {
+    List<String> served = Balancer.PRIMARY.zones(cluster.parts());
+    return served.isEmpty() || served.contains(zone)
+        ? question.passed(
+            "The whole control plane runs in %s, and fails with that zone".formatted(zone))
+        : question.failed(
+            "The subnet is in %s, but the load balancer forwards only to %s"
+                .formatted(zone, String.join(", ", served)));
   }
 
   private static Finding fit(Question question, List<String> domains, Set<String> zones) {

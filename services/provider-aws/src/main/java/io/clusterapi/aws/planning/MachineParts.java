@@ -288,8 +288,9 @@ public final class MachineParts {
   }
 
   /**
-   * Whether the driver compares the zone of {@code subnet.id} with the failure domain. An instance
-   * that was begun without this check keeps its parameters.
+   * Whether the driver compares the zone of {@code subnet.id} with the failure domain. A control
+   * plane picks its failure domains without knowing the template, so its subnet overrides them. An
+   * instance that was begun keeps its parameters, unless it was rejected for that comparison.
    */
   private boolean checksZone() {
     return namesSubnet()
@@ -297,9 +298,10 @@ public final class MachineParts {
         && known
             .part(KEY_INSTANCE)
             .filter(PartState::exists)
+            .filter(part -> !request.controlPlane() || part.phase() != PartPhase.FAILED)
             .flatMap(part -> PoolParams.read(part.parameters(), Params.Instance.class))
             .map(begun -> begun.search() != null && begun.search().subnet() != null)
-            .orElse(true);
+            .orElse(!request.controlPlane());
   }
 
   private boolean namesSubnet() {
