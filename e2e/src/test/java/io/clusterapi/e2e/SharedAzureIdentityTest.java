@@ -7,6 +7,7 @@ import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.local.cluster.Bundle;
+import io.clusterapi.model.infrastructure.azure.AzureClusterIdentity;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -125,6 +126,65 @@ class SharedAzureIdentityTest {
     assertThat(resources()).isEmpty();
   }
 
+  /** The value false means the same as no annotation, which only earlier releases store. */
+  @Test
+  void anIdentityWithoutConsentKeepsItsUserThroughAnApplyAndAMove(@TempDir Path folder)
+      throws Exception {
+    String present =
+        CLUSTER
+            .substring(0, CLUSTER.lastIndexOf("---"))
+            .replaceFirst("  controlPlaneRef.*\n", "")
+            .replace("guest", "present")
+            .replace("lender", "owner");
+    String identity =
+        IDENTITY.replace("guest", "present").replace("lender", "owner").replace("CONSENT", "{}");
+    String annotated =
+        identity.replace(
+            "name: fleet,",
+            "name: fleet, annotations: {" + AzureClusterIdentity.ALL_NAMESPACES + ": '%s'},");
+    String later = present.replace("name: present", "name: later");
+    String check = "check -n present -f " + Files.writeString(folder.resolve("later.yaml"), later);
+    apply(identity);
+    apply(present);
+    awaitStatus(stack, "present", "\"ready\":true");
+
+    apply(annotated.formatted(false));
+    apply(identity);
+    assertThat(Commands.clusterctl(stack.local().kubeconfig(), 1, check)).contains("owner/fleet");
+
+    try (Stack target = stack.secondPlane()) {
+      Commands.clusterctl(
+          stack.local().kubeconfig(),
+          0,
+          "move -n present --to-kubeconfig " + target.local().kubeconfig());
+      apply(target, later);
+      awaitStatus(target, "later", "does not allow the namespace present");
+      TestCluster moved = new TestCluster(target, "present", "present");
+      moved.delete();
+      moved.awaitGone();
+      assertThat(stack.ledger().live())
+          .noneMatch(entry -> entry.id().matches(".*/(present|later).*"));
+
+      apply(target, annotated.formatted(true));
+      awaitStatus(target, "later", "\"ready\":true");
+    }
+  }
+
+  private static void awaitStatus(Stack plane, String name, String words)
+      throws InterruptedException {
+    new TestCluster(plane, "present", name)
+        .await(
+            words,
+            () ->
+                plane
+                    .api()
+                    .get(AZURE, "AzureCluster", "present", name)
+                    .orElseThrow()
+                    .path("status")
+                    .toString()
+                    .contains(words));
+  }
+
   private List<String> resources() {
     return stack.ledger().live().stream()
         .map(entry -> entry.id())
@@ -143,6 +203,10 @@ class SharedAzureIdentityTest {
   }
 
   private void apply(String manifest) {
-    Bundle.read(manifest, name -> Optional.empty()).apply(stack.api(), line -> {});
+    apply(stack, manifest);
+  }
+
+  private static void apply(Stack plane, String manifest) {
+    Bundle.read(manifest, name -> Optional.empty()).apply(plane.api(), line -> {});
   }
 }

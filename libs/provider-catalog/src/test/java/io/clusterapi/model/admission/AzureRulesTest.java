@@ -7,8 +7,11 @@ import static io.clusterapi.model.admission.Objects.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Yaml;
 import io.clusterapi.model.admission.gate.Admission;
+import io.clusterapi.model.infrastructure.azure.AzureClusterIdentity;
+import io.clusterapi.model.schema.FieldValidation;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -334,6 +337,36 @@ class AzureRulesTest {
   void credentialsHaveWhatTheirKindNeeds(String spec, String refusal) {
     assertThat(refusals(with("AzureClusterIdentity", "spec", spec)))
         .anyMatch(line -> line.startsWith(refusal));
+  }
+
+  @Test
+  void onlyItsOwnerOpensAnIdentityToAllNamespaces() {
+    ObjectNode file = with("AzureClusterIdentity", "spec.allowedNamespaces", "{}");
+    ObjectNode listed = with("AzureClusterIdentity", "spec.allowedNamespaces", "{list: [a]}");
+    ObjectNode created = create(file).object();
+    ObjectNode edited = file.deepCopy();
+    edited.withObject("/spec").put("clientID", "other");
+
+    assertThat(create(file).warnings()).singleElement().asString().contains("all namespaces");
+    assertThat(consentAfter(created, file)).as("replaced by its file").isEqualTo("true");
+    assertThat(consentAfter(listed, file)).as("widened").isEqualTo("true");
+    assertThat(consentAfter(file, file)).as("stored by an earlier release").isEmpty();
+    assertThat(consentAfter(file, edited)).isEmpty();
+    assertThat(consentAfter(file, created)).as("annotated").isEqualTo("true");
+
+    edited.withObject("/metadata/annotations").put(AzureClusterIdentity.ALL_NAMESPACES, "false");
+    assertThat(consentAfter(edited, file)).isEqualTo("false");
+    edited.withObject("/metadata/annotations").put(AzureClusterIdentity.ALL_NAMESPACES, "yes");
+    assertThat(refusals(edited)).singleElement().asString().contains("true or false");
+  }
+
+  private static String consentAfter(ObjectNode stored, ObjectNode sent) {
+    return Admission.admit(
+            Kinds.of(AzureClusterIdentity.class), sent, Optional.of(stored), FieldValidation.STRICT)
+        .object()
+        .at("/metadata/annotations")
+        .path(AzureClusterIdentity.ALL_NAMESPACES)
+        .asText();
   }
 
   @ParameterizedTest

@@ -5,13 +5,18 @@ import io.clusterapi.model.LabelSelectors;
 import io.clusterapi.model.infrastructure.azure.AzureCluster;
 import io.clusterapi.model.infrastructure.azure.AzureClusterIdentity;
 import io.clusterapi.model.infrastructure.azure.AzureClusterIdentitySpec.AllowedNamespaces;
+import io.clusterapi.model.infrastructure.azure.AzureMachine;
+import io.clusterapi.model.infrastructure.azure.AzureMachinePool;
 import io.clusterapi.model.infrastructure.azure.AzureManagedControlPlane;
 import io.clusterapi.model.infrastructure.azure.ObjectReference;
 import io.clusterapi.model.infrastructure.azure.descriptor.AzureFeatures;
 import io.clusterapi.provider.lifecycle.InfraClusterController.Refusal;
+import io.clusterapi.provider.lifecycle.Marks;
 import io.clusterapi.provider.lifecycle.NamespacePermission;
+import io.clusterapi.provider.part.Parts;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Finds the identity of an AzureCluster or AzureManagedControlPlane, and decides whether that
@@ -74,6 +79,7 @@ public final class Identities {
     }
     boolean consents =
         find(cluster, snapshot)
+            .filter(identity -> !awaitsConsent(identity) || isPresentUser(cluster, snapshot))
             .map(identity -> identity.getSpec().allowedNamespaces)
             .filter(allowed -> !namesNobody(allowed))
             .filter(
@@ -82,8 +88,9 @@ public final class Identities {
     return consents
         ? Optional.empty()
         : Optional.of(
-            "AzureClusterIdentity %s is missing or does not allow the namespace %s: correct spec.identityRef, or have the namespace added to its spec.allowedNamespaces.list"
-                .formatted(path(cluster), snapshot.namespace()));
+            "AzureClusterIdentity %s is missing or does not allow the namespace %s: correct spec.identityRef, or have the namespace added to its spec.allowedNamespaces.list. An empty spec.allowedNamespaces also needs the annotation %s=true"
+                .formatted(
+                    path(cluster), snapshot.namespace(), AzureClusterIdentity.ALL_NAMESPACES));
   }
 
   /** Whether the cluster's namespace may learn a credential of the identity. */
@@ -94,6 +101,34 @@ public final class Identities {
             .map(allowed -> allowed.list)
             .filter(list -> list.contains(snapshot.namespace()))
             .isPresent();
+  }
+
+  /** An upgrade must not open a stored identity to all namespaces. */
+  private static boolean awaitsConsent(AzureClusterIdentity identity) {
+    AllowedNamespaces allowed = identity.getSpec().allowedNamespaces;
+    return allowed != null
+        && allowed.list == null
+        && allowed.selector == null
+        && !Marks.annotation(identity, AzureClusterIdentity.ALL_NAMESPACES)
+            .orElse("")
+            .equals("true");
+  }
+
+  /**
+   * Whether the identity has served the cluster. The proof is the provider's memory, which no
+   * tenant can write, and which moves and backups carry. An externally managed cluster has memory
+   * only in its machines and pools.
+   */
+  private static boolean isPresentUser(HasMetadata cluster, ClusterSnapshot snapshot) {
+    Stream<? extends HasMetadata> owners =
+        Marks.managedElsewhere(cluster)
+            ? Stream.<HasMetadata>concat(
+                snapshot.all(AzureMachine.class).stream(),
+                snapshot.all(AzureMachinePool.class).stream())
+            : Stream.of(cluster);
+    return owners
+        .flatMap(owner -> snapshot.memory(owner, Parts.class).stream())
+        .anyMatch(parts -> path(cluster).equals(parts.identity()));
   }
 
   /** Removing the last name from the list must not open the identity to all namespaces. */

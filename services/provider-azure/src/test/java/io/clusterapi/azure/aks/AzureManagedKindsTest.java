@@ -16,11 +16,13 @@ import io.clusterapi.model.infrastructure.azure.AzureManagedMachinePool;
 import io.clusterapi.provider.contract.PoolRun;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.part.Account;
+import io.clusterapi.provider.part.Parts;
 import io.clusterapi.simulator.cloud.Fault;
 import io.clusterapi.simulator.cloud.LedgerEntry;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.lang.reflect.Proxy;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -153,23 +155,47 @@ class AzureManagedKindsTest extends OnAks {
             "disableLocalAccounts: true, aadProfile: {managed: true, adminGroupObjectIDs: []}");
     plane.getSpec().identityRef.namespace = "lender";
     AzureClusterIdentity identity = fixture.as(AzureFixture.IDENTITY);
-    ClusterSnapshot own = beginWith("").snapshot();
-    // The harness has only one namespace.
-    ClusterSnapshot snapshot =
-        (ClusterSnapshot)
-            Proxy.newProxyInstance(
-                getClass().getClassLoader(),
-                new Class<?>[] {ClusterSnapshot.class},
-                (self, method, arguments) ->
-                    method.getName().equals("sharedIn")
-                        ? Optional.of(identity)
-                        : method.invoke(own, arguments));
+    ClusterSnapshot snapshot = lending(identity, beginWith("").snapshot(), Parts.NONE);
     var adapter = DeprecatedAdapters.FAMILY.plane();
 
     assertThat(adapter.refusal(plane, snapshot).orElseThrow().message())
         .contains("spec.disableLocalAccounts", "lender/id");
     identity.getSpec().allowedNamespaces.list = List.of("default");
     assertThat(adapter.refusal(plane, snapshot)).isEmpty();
+  }
+
+  @Test
+  void aStoredIdentityForAllNamespacesKeepsOnlyItsPresentUsers() {
+    AzureManagedControlPlane plane = AzureManagedFiles.plane("");
+    plane.getSpec().identityRef.namespace = "lender";
+    AzureClusterIdentity identity = fixture.as(AzureFixture.IDENTITY);
+    // Earlier releases stored no annotation.
+    identity.getMetadata().setAnnotations(Map.of());
+    ClusterSnapshot own = beginWith("").snapshot();
+    var adapter = DeprecatedAdapters.FAMILY.plane();
+    Parts served = Parts.NONE.plannedWith(adapter.account(plane, own));
+
+    for (Parts parts : List.of(Parts.NONE, Parts.NONE.plannedWith(new Account("", "default/id")))) {
+      assertThat(adapter.denial(plane, lending(identity, own, parts))).isPresent();
+    }
+    assertThat(adapter.denial(plane, lending(identity, own, served))).isEmpty();
+    identity.getSpec().allowedNamespaces.list = List.of("lender");
+    assertThat(adapter.denial(plane, lending(identity, own, served))).isPresent();
+  }
+
+  /** The harness has only one namespace. */
+  private static ClusterSnapshot lending(
+      AzureClusterIdentity identity, ClusterSnapshot own, Parts stored) {
+    return (ClusterSnapshot)
+        Proxy.newProxyInstance(
+            ClusterSnapshot.class.getClassLoader(),
+            new Class<?>[] {ClusterSnapshot.class},
+            (self, method, arguments) ->
+                switch (method.getName()) {
+                  case "sharedIn" -> Optional.of(identity);
+                  case "memory" -> Optional.of(stored);
+                  default -> method.invoke(own, arguments);
+                });
   }
 
   @Test

@@ -20,6 +20,12 @@ import io.fabric8.kubernetes.model.annotation.Version;
 public class AzureClusterIdentity
     extends CustomResource<AzureClusterIdentitySpec, AzureClusterIdentityStatus>
     implements Namespaced {
+  /**
+   * With the value {@code true}, an empty {@code allowedNamespaces} admits new clusters of all
+   * namespaces. Up to release 0.5 it admitted only those of the identity's own.
+   */
+  public static final String ALL_NAMESPACES = "azure.clusterapi.io/all-namespaces";
+
   /** Keeps an absent spec absent. A new empty one would be returned to clients as if declared. */
   @Override
   protected AzureClusterIdentitySpec initSpec() {
