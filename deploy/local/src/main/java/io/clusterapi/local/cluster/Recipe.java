@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * The cluster that {@code quickstart} creates.
@@ -32,6 +33,8 @@ public record Recipe(
   /** The default Kubernetes version. */
   public static final String KUBERNETES = "v1.35.3";
 
+  private static final Pattern REQUIRED_VARIABLE = Pattern.compile("\\$\\{(\\w+)}");
+
   /**
    * The cluster's manifests.
    *
@@ -49,6 +52,19 @@ public record Recipe(
     ProviderCatalog.named(infrastructure.split(":", 2)[0])
         .ifPresent(provider -> values.add(provider.templateDefaults(kubernetesVersion)));
     return bundleWithoutDefaults(flavor, values);
+  }
+
+  /** The variables that only the add-ons require, and that have no chosen value. */
+  public List<String> findMissingAddonValues(List<Map<String, String>> chosen) {
+    String plain = BuiltInTemplates.read(infrastructure, "");
+    return REQUIRED_VARIABLE
+        .matcher(BuiltInTemplates.read(infrastructure, CompleteFlavor.NAME))
+        .results()
+        .filter(variable -> !plain.contains(variable.group()))
+        .map(variable -> variable.group(1))
+        .filter(variable -> Values.from(chosen).apply(variable).orElse("").isEmpty())
+        .distinct()
+        .toList();
   }
 
   /** The defaults name the simulator's accounts, so a real cloud must do without them. */

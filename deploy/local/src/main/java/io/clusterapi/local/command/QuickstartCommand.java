@@ -133,6 +133,8 @@ final class QuickstartCommand implements Callable<Integer> {
     if (obstacle.isPresent()) {
       capi.terminal().line(obstacle.get());
       bundle = recipe.bundle(chosen);
+    } else if (wantsAddons() && !simulated()) {
+      capi.terminal().line("The cluster has add-ons. Do not install a second CNI plugin.");
     }
     bundle.applyAtOnce(api, capi.terminal()::line);
     capi.terminal().line("");
@@ -195,6 +197,12 @@ final class QuickstartCommand implements Callable<Integer> {
       return stored
           .filter(cluster -> !cluster.at("/metadata/labels").has(CompleteFlavor.LABEL))
           .map(cluster -> "The cluster exists without add-ons, and gets none.");
+    }
+    List<String> missing = simulated() ? List.of() : recipe().findMissingAddonValues(chosen());
+    if (!missing.isEmpty()) {
+      return Optional.of(
+          "The cluster gets no add-ons, since they need %s. Install a CNI plugin yourself."
+              .formatted(String.join(" and ", missing)));
     }
     return simulated() && !options.isOnlySimulated()
         ? Optional.of("This stack also makes real clusters, so it serves no simulated add-ons.")

@@ -48,6 +48,22 @@ class RecipeTest {
   }
 
   @Test
+  void theSimulatorsDefaultsDoNotCountAsValuesForTheAddons() {
+    Recipe azure = new Recipe("azure", "default", "demo", Recipe.KUBERNETES, 1, 1);
+    Map<String, String> values =
+        Map.of("AZURE_CLIENT_SECRET", "secret", "AZURE_CONTROL_PLANE_IDENTITY", "identity");
+
+    assertThat(azure.findMissingAddonValues(List.of())).hasSameElementsAs(values.keySet());
+    assertThat(azure.findMissingAddonValues(List.of(values))).isEmpty();
+    for (String other : List.of("aws", "vsphere", "maas")) {
+      assertThat(
+              new Recipe(other, "default", "demo", Recipe.KUBERNETES, 1, 1)
+                  .findMissingAddonValues(List.of()))
+          .isEmpty();
+    }
+  }
+
+  @Test
   void chosenValuesWinOverTheDefaults() {
     List<ObjectNode> objects =
         recipe
