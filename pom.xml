@@ -122,6 +122,7 @@
     <asm.version>9.9.1</asm.version>
     <jmh.version>1.37</jmh.version>
 
+    <build-helper-plugin.version>3.6.0</build-helper-plugin.version>
     <compiler-plugin.version>3.14.0</compiler-plugin.version>
     <surefire-plugin.version>3.5.3</surefire-plugin.version>
     <resources-plugin.version>3.3.1</resources-plugin.version>
@@ -145,7 +146,7 @@
     <linter>-XDnoLinter</linter>
     <quick>true</quick>
     <spotless.check.skip>${quick}</spotless.check.skip>
-    <quarkus.build.skip>${quick}</quarkus.build.skip>
+    <verify.skips.packaging>${quick}</verify.skips.packaging>
     <!-- Filled in by plug-ins (Quarkus) before the tests start. -->
     <argLine></argLine>
     <!-- Tests are short-lived JVMs that spend most of their time loading classes. The first compiler tier and the serial
@@ -364,14 +365,21 @@
     <!-- A build without tests is made for its programs. -->
     <profile><id>without-tests</id>
       <activation><property><name>skipTests</name></property></activation>
-      <properties><quarkus.build.skip>false</quarkus.build.skip></properties></profile>
+      <properties><verify.skips.packaging>false</verify.skips.packaging></properties></profile>
     <!-- The simulation starts a service without its package, and reads this list of its libraries. -->
     <profile><id>service</id>
       <activation><file><exists>src/main/resources/application.properties</exists></file></activation>
       <build><plugins><plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
         <executions><execution><id>list-libraries</id><phase>process-test-resources</phase><goals><goal>list</goal></goals>
           <configuration><includeScope>runtime</includeScope><includeGroupIds>io.clusterapi</includeGroupIds>
-            <outputFile>${project.build.directory}/libraries.txt</outputFile></configuration></execution></executions></plugin></plugins></build></profile>
+            <outputFile>${project.build.directory}/libraries.txt</outputFile></configuration></execution></executions></plugin>
+        <!-- Only the quick "mvn verify" skips the packaging; "mvn package" and "mvn install" ask for it.
+             A profile cannot depend on the goals. Without a match, the value is not "true". -->
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId><version>${build-helper-plugin.version}</version>
+          <executions><execution><id>skip-packaging</id><phase>prepare-package</phase><goals><goal>regex-property</goal></goals>
+            <configuration><name>quarkus.build.skip</name><value>${verify.skips.packaging} ${session.goals}</value>
+              <regex>^true \[(clean, )?verify]$</regex><replacement>true</replacement>
+              <failIfNoMatch>false</failIfNoMatch></configuration></execution></executions></plugin></plugins></build></profile>
     <!-- A part of .ci/run or .ci/all. Two parts of one module may run at once, so each has folders of its own. -->
     <profile><id>part</id>
       <activation><property><name>env.CAPI_TEST_PART</name></property></activation>
