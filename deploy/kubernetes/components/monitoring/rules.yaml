@@ -112,6 +112,33 @@ spec:
         summary: "A certificate of the cluster {{ $labels.cluster_namespace }}/{{ $labels.cluster_name }} ends within 30 days."
         description: "See clusterctl get certificates -A --within 30."
         runbook: "docs/guide/runbooks.md#capicertificateends"
+    - alert: CapiCertificateNotRenewed
+      expr: capi_certificate_end_timestamp_seconds - time() < 3 * 24 * 3600
+      for: 15m
+      labels: {severity: critical}
+      annotations:
+        summary: "The certificate {{ $labels.certificate }} of the cluster {{ $labels.cluster_namespace }}/{{ $labels.cluster_name }} expires within 3 days, or has expired."
+        description: "See clusterctl get certificates -A --within 3."
+        runbook: "docs/guide/runbooks.md#capicertificatenotrenewed"
+    - alert: CapiClusterCaExpires
+      expr: capi_certificate_end_timestamp_seconds{certificate=~"ca|etcd|proxy"} - time() < 90 * 24 * 3600
+      for: 1h
+      labels: {severity: warning}
+      annotations:
+        summary: "A CA of the cluster {{ $labels.cluster_namespace }}/{{ $labels.cluster_name }} expires within 90 days."
+        description: "Only a rotation renews it. See clusterctl get certificates -A --within 90."
+        runbook: "docs/guide/runbooks.md#capiclustercaexpires"
+    - alert: CapiPlaneCertificateExpires
+      # Operators of PostgreSQL may renew only a week ahead.
+      expr: >-
+        min by (certificate) (capi_plane_certificate_end_timestamp_seconds{certificate!~"capi.postgres.*"}) - time() < 21 * 24 * 3600
+        or min by (certificate) (capi_plane_certificate_end_timestamp_seconds) - time() < 5 * 24 * 3600
+      for: 1h
+      labels: {severity: critical}
+      annotations:
+        summary: "The management plane's certificate {{ $labels.certificate }} expires soon, or has expired."
+        description: "Its renewal has failed, or it is one that you renew yourself."
+        runbook: "docs/guide/runbooks.md#capiplanecertificateexpires"
     - alert: CapiSecretsLackTheirKey
       expr: capi_stored_secrets{line=~"removed|none"} > 0
       for: 1m

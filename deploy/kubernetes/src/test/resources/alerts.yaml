@@ -117,6 +117,31 @@ CapiCertificateEnds:
     capi_certificate_end_timestamp_seconds{cluster_name="shop"}: 2505600x65 31536000x5
   fires: {61m: [{cluster_name: shop}], 68m: []}
 
+CapiCertificateNotRenewed:
+- case: two days are left, until a renewal; six days are usual
+  series:
+    capi_certificate_end_timestamp_seconds{cluster_name="shop"}: 172800x20 31536000x5
+    capi_certificate_end_timestamp_seconds{cluster_name="blog"}: 518400x25
+  fires: {16m: [{cluster_name: shop}], 23m: []}
+
+CapiClusterCaExpires:
+- case: 80 days are left, until a rotation
+  series:
+    capi_certificate_end_timestamp_seconds{certificate="etcd"}: 6912000x65 315360000x5
+    capi_certificate_end_timestamp_seconds{certificate="machines"}: 6912000x70
+  fires: {61m: [{certificate: etcd}], 68m: []}
+
+CapiPlaneCertificateExpires:
+- case: 20 days are left, which is usual only for PostgreSQL
+  series:
+    capi_plane_certificate_end_timestamp_seconds{certificate="gateway-ca"}: 1728000x65 31536000x5
+    capi_plane_certificate_end_timestamp_seconds{certificate="capi.postgres.tls.ca"}: 1728000x70
+  fires: {61m: [{certificate: gateway-ca}], 68m: []}
+- case: four days are left for PostgreSQL
+  series:
+    capi_plane_certificate_end_timestamp_seconds{certificate="capi.postgres.tls.ca"}: 345600x65
+  fires: {59m: [], 61m: [{certificate: capi.postgres.tls.ca}]}
+
 CapiSecretsLackTheirKey:
 - case: a key is removed
   series:
