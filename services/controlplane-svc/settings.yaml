@@ -10,3 +10,4 @@ controlplane-svc:
   capi.snapshots.endpoints: The allowed values of `spec.s3.endpoint`, separated by commas; `*` allows all but link-local addresses.
   capi.snapshots.call-timeout: Time for one call to S3, of at most 5 MiB.
   capi.pki.key-pool-size: RSA keys made ahead of time; a cluster needs five.
+  capi.pki.management-directory: The directory `pki` of a local stack, whose [certificates](../guide/certificates.md#the-management-plane) controlplane-svc renews. `./capi` sets it.
