@@ -136,6 +136,25 @@ class InstallationTest {
   }
 
   @Test
+  void keepsEveryCertificateValidPastYearEleven() throws Exception {
+    ensure(START);
+    X509Certificate first = certificate("capi-ca", "tls.crt");
+    for (int day = 240; day < 12 * 365; day += 240) {
+      Instant now = START.plus(Duration.ofDays(day));
+      ensure(now);
+      for (String secret : List.of("gateway-tls", "capi-internal-tls", "kafka-tls", "capi-kafka")) {
+        for (String key : List.of("tls.crt", "ca.crt")) {
+          assertThat(certificate(secret, key).getNotAfter().toInstant())
+              .isAfter(now.plus(Duration.ofDays(120)));
+        }
+      }
+    }
+    assertThat(certificate("capi-ca", "tls.crt").getSerialNumber())
+        .as("the number by which certificates name their CA")
+        .isEqualTo(first.getSerialNumber());
+  }
+
+  @Test
   void renewsTheAuthorityWithItsKeySoThatNobodyLosesTrust() throws Exception {
     ensure(START);
     X509Certificate before = certificate("capi-ca", "tls.crt");

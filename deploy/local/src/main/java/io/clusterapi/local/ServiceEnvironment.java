@@ -71,6 +71,7 @@ final class ServiceEnvironment {
       keys.put("capi.workload.dns-servers", options.simulatedDns());
     }
     if (service == Component.CONTROL_PLANE) {
+      keys.put("capi.pki.management-directory", state.pki().toString());
       keys.putAll(SnapshotDefaults.of(options, System.getenv()));
     }
     keys.putAll(options.serviceSettings());

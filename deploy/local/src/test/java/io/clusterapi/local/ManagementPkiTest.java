@@ -2,16 +2,24 @@ package io.clusterapi.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.certificates.ManagementCertificates;
 import io.clusterapi.certificates.Pem;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.cert.CertPathValidator;
+import java.security.cert.CertificateFactory;
+import java.security.cert.PKIXParameters;
+import java.security.cert.TrustAnchor;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Date;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -95,7 +103,6 @@ class ManagementPkiTest {
     assertThat(read(kept)).isEqualTo(before);
   }
 
-  /** A running stack does not renew them, and without them the API answers nobody. */
   @Test
   void everyStartLeavesCertificatesThatAreValidForAYear() throws Exception {
     String authority = Files.readString(pki.authorityCertificate());
@@ -120,6 +127,70 @@ class ManagementPkiTest {
     pki.ensure(16443, NOW);
     assertThat(pki.adminCertificate()).exists();
     assertThat(Files.readString(pki.adminKey())).isNotEqualTo(orphan);
+  }
+
+  @Test
+  void aStartAfterElevenYearsRenewsTheCa() throws Exception {
+    Instant later = NOW.plus(Duration.ofDays(11 * 366));
+    pki.ensure(16443, later);
+    validate(certificate(pki.gatewayCertificate()), certificate(pki.authorityCertificate()), later);
+  }
+
+  @Test
+  void aCopyOfTheKubeconfigOutlivesEachRenewalOfTwelveYears() throws Exception {
+    for (int day = 300; day < 12 * 365; day += 300) {
+      X509Certificate copiedCa = certificate(pki.authorityCertificate());
+      X509Certificate copiedAdmin = certificate(pki.adminCertificate());
+      Instant now = renewOnDay(day);
+      validate(certificate(pki.gatewayCertificate()), copiedCa, now);
+      validate(copiedAdmin, certificate(pki.authorityCertificate()), now);
+    }
+    theGatewaysCertificateServesTheLoopbackAddress();
+    onlyTheOwnerCanReadKeysAndSecrets();
+  }
+
+  @Test
+  void aRenewalKeepsWhatTheUserHasAddedAndFinishesAfterAnInterruption() throws Exception {
+    ManagementPki other = new ManagementPki(new StateFolder(folder.resolve("other")));
+    other.ensure(1, NOW);
+    String otherContexts = Files.readString(other.state().adminKubeconfig());
+    String otherCa = Files.readString(other.authorityCertificate());
+    String edited = Files.readString(state.adminKubeconfig()) + otherContexts;
+    Files.writeString(pki.authorityCertificate(), otherCa, StandardOpenOption.APPEND);
+    Files.writeString(pki.gatewayCertificate(), Files.readString(other.gatewayCertificate()));
+    renewOnDay(2000);
+    Files.writeString(state.adminKubeconfig(), edited);
+
+    renewOnDay(2000);
+
+    assertThat(Files.readString(state.adminKubeconfig()))
+        .contains(ManagementCertificates.base64(pki.authorityCertificate()))
+        .contains(ManagementCertificates.base64(pki.adminCertificate()))
+        .contains(ManagementCertificates.base64(pki.adminKey()))
+        .endsWith(otherContexts);
+    assertThat(Files.readString(pki.authorityCertificate())).endsWith(otherCa);
+    assertThat(pki.gatewayCertificate()).hasSameTextualContentAs(other.gatewayCertificate());
+  }
+
+  private Instant renewOnDay(int day) throws Exception {
+    Instant now = NOW.plus(Duration.ofDays(day));
+    new ManagementCertificates(state.pki()).renew(state.adminKubeconfig(), now);
+    return now;
+  }
+
+  private static X509Certificate certificate(Path file) throws Exception {
+    return Pem.certificate(Files.readString(file));
+  }
+
+  /** Unlike the JDK, kubectl and curl also check the CA's own dates. */
+  private static void validate(X509Certificate leaf, X509Certificate ca, Instant at)
+      throws Exception {
+    ca.checkValidity(Date.from(at));
+    PKIXParameters trust = new PKIXParameters(Set.of(new TrustAnchor(ca, null)));
+    trust.setRevocationEnabled(false);
+    trust.setDate(Date.from(at));
+    CertPathValidator.getInstance("PKIX")
+        .validate(CertificateFactory.getInstance("X.509").generateCertPath(List.of(leaf)), trust);
   }
 
   private static List<String> read(List<Path> files) throws Exception {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
@@ -25,6 +26,7 @@ import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.cert.CertIOException;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 
@@ -63,7 +65,7 @@ public final class CertificateAuthority {
     try {
       KeyPair pair = keyPair();
       return signedByItself(
-          new X500Principal("CN=" + name), pair.getPublic(), pair.getPrivate(), now);
+          new X500Principal("CN=" + name), serial(), pair.getPublic(), pair.getPrivate(), now);
     } catch (GeneralSecurityException | CertIOException e) {
       throw new IllegalStateException("cannot make an authority", e);
     }
@@ -83,7 +85,8 @@ public final class CertificateAuthority {
   /**
    * Returns this authority with a new certificate if less than half of its life is left. The key
    * stays, so old signatures remain valid, and clients that trust the old certificate accept new
-   * signatures.
+   * signatures. The serial number stays too: issued certificates name it, and the JDK and OpenSSL
+   * reject a CA with another one.
    */
   public CertificateAuthority renewedInTime(Instant now) {
     if (now.plus(OWN_LIFE.dividedBy(2)).isBefore(certificate.getNotAfter().toInstant())) {
@@ -91,7 +94,11 @@ public final class CertificateAuthority {
     }
     try {
       return signedByItself(
-          certificate.getSubjectX500Principal(), certificate.getPublicKey(), key, now);
+          certificate.getSubjectX500Principal(),
+          certificate.getSerialNumber(),
+          certificate.getPublicKey(),
+          key,
+          now);
     } catch (GeneralSecurityException | CertIOException e) {
       throw new IllegalStateException("cannot renew the authority's certificate", e);
     }
@@ -147,6 +154,28 @@ public final class CertificateAuthority {
     }
   }
 
+  /** Signs one of its certificates again, with the same key and names and a new validity. */
+  String extend(String certificatePem, Duration life, Instant now) {
+    try {
+      X509Certificate old = Pem.certificate(certificatePem);
+      JcaX509v3CertificateBuilder builder =
+          new JcaX509v3CertificateBuilder(
+              certificate,
+              serial(),
+              from(now),
+              Date.from(now.plus(life)),
+              old.getSubjectX500Principal(),
+              old.getPublicKey());
+      JcaX509CertificateHolder holder = new JcaX509CertificateHolder(old);
+      for (Object id : holder.getExtensionOIDs()) {
+        builder.addExtension(holder.getExtension((ASN1ObjectIdentifier) id));
+      }
+      return Pem.encode(Signing.sign(builder, key, certificate.getPublicKey()));
+    } catch (GeneralSecurityException | CertIOException e) {
+      throw new IllegalStateException("cannot renew a certificate", e);
+    }
+  }
+
   private static GeneralName general(String name) {
     boolean address = ADDRESS.matcher(name).matches();
     return new GeneralName(address ? GeneralName.iPAddress : GeneralName.dNSName, name);
@@ -177,11 +206,11 @@ public final class CertificateAuthority {
   }
 
   private static CertificateAuthority signedByItself(
-      X500Principal name, PublicKey publicKey, PrivateKey key, Instant now)
+      X500Principal name, BigInteger serial, PublicKey publicKey, PrivateKey key, Instant now)
       throws GeneralSecurityException, CertIOException {
     JcaX509v3CertificateBuilder builder =
         new JcaX509v3CertificateBuilder(
-            name, serial(), from(now), Date.from(now.plus(OWN_LIFE)), name, publicKey);
+            name, serial, from(now), Date.from(now.plus(OWN_LIFE)), name, publicKey);
     builder
         .addExtension(Extension.basicConstraints, true, new BasicConstraints(true))
         .addExtension(
