@@ -37,6 +37,13 @@ Machine/m:
   Cluster/demo: {status: {conditions: [{type: ControlPlaneInitialized, status: "True", lastTransitionTime: "2026-01-01T10:00:00Z"}, {type: RemoteConnectionProbe, status: "False", reason: ProbeFailed, message: "connection refused", lastTransitionTime: "2026-01-01T11:00:00Z"}]}},
   Machine/m: {status: {conditions: [{type: FaultFree, status: "False", reason: NodeReadyUnknown, message: "an echo"}]}}}}
 ---
+{cause: CertificatesExpired, says: "Machine m, as last read, expired", next: "clusterctl get certificates -n team", objects: {
+  Cluster/demo: {status: {conditions: [{type: ControlPlaneInitialized, status: "True", lastTransitionTime: "2026-01-01T10:00:00Z"}, {type: RemoteConnectionProbe, status: "False", reason: ProbeFailed, message: "an echo", lastTransitionTime: "2026-01-01T11:00:00Z"}]}},
+  KubeadmControlPlane/cp: {status: {conditions: [{type: CertificatesCurrent, status: "False", reason: CertificatesExpired, message: "The certificates of Machine m, as last read, expired at 2026-01-01T10:30:00Z"}]}}}}
+---
+{cause: CertificatesExpired, says: "certificate has expired", next: "clusterctl get certificates -n team", objects: {
+  Cluster/demo: {spec: {paused: true}, status: {conditions: [{type: RemoteConnectionProbe, status: "False", reason: ProbeFailed, message: "TLS failed: the server's certificate has expired"}]}}}}
+---
 {cause: CertificatesUnusable, says: "demo-ca", next: "kubectl describe kubeadmcontrolplane cp -n team", objects: {
   KubeadmControlPlane/cp: {status: {conditions: [{type: CertificatesAvailable, status: "False", reason: NotAvailable, message: "Missing Secrets or keys: demo-ca"}]}}}}
 ---

@@ -6,6 +6,7 @@ import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.OperationObjects;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.operations.CertificateRenewal;
 import io.clusterapi.model.operations.Protection;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,8 +15,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A cluster's protection, pending deletions, snapshots, running restore, rotation and stage, as
- * {@code describe} shows them below the tree. A cluster that has none of them gets no line.
+ * A cluster's protection, pending deletions, snapshots, expiring certificates, running restore,
+ * rotation and stage, as {@code describe} shows them below the tree. A cluster that has none of
+ * them gets no line.
  */
 public final class Safeguards {
   private static final List<String> KINDS =
@@ -87,6 +89,8 @@ public final class Safeguards {
                     .put("name", Rows.name(newest))
                     .put("takenAt", OperationObjects.takenAt(newest).toString()));
     findProblem(snapshots).ifPresent(problem -> facts.put("snapshotProblem", problem));
+    findUnmet(CertificateRenewal.CONDITION)
+        .ifPresent(problem -> facts.put("certificateProblem", problem));
     related.stream()
         .filter(
             one ->
@@ -113,8 +117,10 @@ public final class Safeguards {
       Duration age = Duration.between(Instant.parse(newest.path("takenAt").asText()), now);
       lines.add("Snapshot:   %s, %s old".formatted(newest.path("name").asText(), Ages.of(age)));
     }
-    if (facts.has("snapshotProblem")) {
-      lines.add("Warning:    " + facts.path("snapshotProblem").asText());
+    for (String problem : List.of("snapshotProblem", "certificateProblem")) {
+      if (facts.has(problem)) {
+        lines.add("Warning:    " + facts.path(problem).asText());
+      }
     }
     facts.path("restores").forEach(restore -> lines.add("Restore:    " + text(restore)));
     facts.path("rotations").forEach(rotation -> lines.add("Rotation:   " + text(rotation)));
@@ -144,13 +150,17 @@ public final class Safeguards {
     return lines;
   }
 
-  /** A schedule reports on the control plane. Without one, the last snapshot tells. */
-  private Optional<String> findProblem(List<ObjectNode> snapshots) {
+  private Optional<String> findUnmet(String type) {
     return objects
         .controlPlane()
-        .flatMap(plane -> Rows.condition(plane, "EtcdSnapshotsCurrent"))
+        .flatMap(plane -> Rows.condition(plane, type))
         .filter(current -> Conditions.FALSE.equals(current.getStatus()))
-        .map(current -> current.getReason() + ": " + current.getMessage().replace('\n', ' '))
+        .map(current -> current.getReason() + ": " + current.getMessage().replace('\n', ' '));
+  }
+
+  /** A schedule reports on the control plane. Without one, the last snapshot tells. */
+  private Optional<String> findProblem(List<ObjectNode> snapshots) {
+    return findUnmet("EtcdSnapshotsCurrent")
         .or(
             () ->
                 snapshots.stream()

@@ -45,7 +45,7 @@ public record Step(
   }
 
   /** The first shown line that the output lacks, or has in another order. */
-  Optional<String> findMissing(String output) {
+  public Optional<String> findMissing(String output) {
     int from = 0;
     for (String line : shown) {
       Matcher found = pattern(line).matcher(output);

@@ -7,6 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.certificates.Pem;
+import io.clusterapi.clusterctl.ApiClient;
+import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.e2e.stack.Invariants;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.SimulatedClouds;
@@ -20,8 +23,10 @@ import io.clusterapi.local.cluster.Bundle;
 import io.clusterapi.simulation.Simulation;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,13 +44,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * A cluster with a snapshot schedule and a window lives for three years. The clock jumps from
- * window to window, and in some weeks it also stops on Wednesday.
+ * A cluster of the unchanged built-in template lives for three years, with a snapshot schedule and
+ * a window. The clock jumps from window to window, and in some weeks it also stops on Wednesday.
+ * The management plane then runs on into its twelfth year.
  */
 @Tag("ci")
 @Tag("simulated")
@@ -56,7 +64,8 @@ class ThreeYearsTest {
   private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
   private static final int WEEKS = 3 * 52 + 1;
   private static final int WEEKS_KEPT = 4;
-  private static final Duration RENEWED_BEFORE = Duration.ofDays(30);
+  private static final Duration RENEWED_BEFORE = Duration.ofDays(7);
+  private static final Duration WARNED_BEFORE = Duration.ofDays(30);
   private static final List<String> TABLES =
       List.of(
           "resource",
@@ -113,6 +122,7 @@ class ThreeYearsTest {
   private final Set<String> controlPlaneMachines = new HashSet<>();
   private final Set<String> kubeconfigs = new HashSet<>();
   private final List<Map<String, Long>> sizes = new ArrayList<>();
+  private final Set<String> warnedMachines = new HashSet<>();
   private Stack stack;
 
   @Test
@@ -131,6 +141,7 @@ class ThreeYearsTest {
               live(week);
             }
             judge();
+            outliveTheFirstCa();
             return null;
           });
     }
@@ -140,11 +151,6 @@ class ThreeYearsTest {
     cluster().apply(1, 1).awaitReady(1, 1);
     // The simulator would pad each of the many snapshots with megabytes of noise.
     new SimulatedClouds(stack).fillEtcd(NAME, Map.of("live", 1));
-    patch(
-        CONTROL_PLANE,
-        "KubeadmControlPlane",
-        NAME + "-control-plane",
-        object("/spec/rollout/before", "certificatesExpiryDays", RENEWED_BEFORE.toDays()));
     patch(CORE, "Cluster", NAME, object("/metadata/labels", "tier", "prod"));
     String key = Base64.getEncoder().encodeToString(new byte[32]);
     Bundle.read(SAFEGUARDS.formatted(key, WEEKS_KEPT), name -> Optional.empty())
@@ -154,7 +160,7 @@ class ThreeYearsTest {
 
   private void live(int week) throws Exception {
     if (week % 26 == 0) {
-      stack.renewCertificates();
+      awaitRenewalOfThePlane();
     }
     if (week % 13 == 6) {
       stopOn(DayOfWeek.WEDNESDAY);
@@ -232,6 +238,7 @@ class ThreeYearsTest {
           return machines.size() == 1 && end.isTextual() && instant(end).isAfter(limit);
         });
     cluster().awaitReady(1, 1);
+    checkWarning(cluster().controlPlaneMachines().get(0));
     boolean replaced = controlPlaneMachines.add(name(cluster().controlPlaneMachines().get(0)));
     boolean renewed = kubeconfigs.add(cluster().kubeconfig());
     if (replaced || renewed || week % 13 == 0) {
@@ -239,6 +246,65 @@ class ThreeYearsTest {
         assertThat(client.nodes().list().getItems()).as("Nodes in week " + week).hasSize(2);
       }
     }
+  }
+
+  private void checkWarning(JsonNode machine) throws InterruptedException {
+    Instant expiry = instant(machine.at("/status/certificatesExpiryDate"));
+    boolean near = Instant.now().plus(WARNED_BEFORE).isAfter(expiry);
+    await(
+        near ? "a warning" : "no warning",
+        () ->
+            near
+                == stack
+                    .api()
+                    .get(CONTROL_PLANE, "KubeadmControlPlane", NAMESPACE, NAME + "-control-plane")
+                    .orElseThrow()
+                    .findValuesAsText("reason")
+                    .contains("CertificatesExpireSoon"));
+    if (near && warnedMachines.add(name(machine))) {
+      assertThat(describe()).contains("CertificatesExpireSoon");
+    }
+  }
+
+  private String describe() {
+    return Commands.clusterctlAnyCode(stack.local().kubeconfig(), "describe cluster " + NAME);
+  }
+
+  /** No process restarts. The first jump skips the cluster's renewal, so the cluster expires. */
+  private void outliveTheFirstCa() throws Exception {
+    Path copy = stack.local().kubeconfig().resolveSibling("copy.kubeconfig");
+    awaitRenewalOfThePlane();
+    for (int year = 4; year <= 12; year++) {
+      Files.copy(stack.local().kubeconfig(), copy, StandardCopyOption.REPLACE_EXISTING);
+      Simulation.current().scheduler().jump(Duration.ofDays(363));
+      awaitRenewalOfThePlane();
+      assertThat(ApiClient.of(copy).names("v1", "Namespace", "")).contains(NAMESPACE);
+      if (year == 4) {
+        await(
+            "the diagnosis", () -> describe().contains("Certificates of the cluster have expired"));
+      }
+    }
+    assertThat(stack.http().get("/q/metrics").text().lines())
+        .filteredOn(line -> line.startsWith("capi_plane_certificate_end_timestamp_seconds"))
+        .hasSize(3)
+        .map(line -> Double.valueOf(line.substring(line.lastIndexOf(' '))))
+        .allMatch(end -> end > Instant.now().plus(Duration.ofDays(364)).getEpochSecond());
+  }
+
+  /** Only reads the files. Unlike kubectl, the JDK would accept a CA that has expired. */
+  private void awaitRenewalOfThePlane() {
+    Instant limit = Instant.now().plus(Duration.ofDays(364));
+    Pattern embedded = Pattern.compile("certificate(?:-authority)?-data: (\\S+)");
+    Awaitility.await("a kubeconfig that outlasts " + limit)
+        .atMost(Settings.patience())
+        .untilAsserted(
+            () ->
+                assertThat(embedded.matcher(Files.readString(stack.local().kubeconfig())).results())
+                    .map(found -> Base64.getDecoder().decode(found.group(1)))
+                    .map(pem -> Pem.certificate(new String(pem, StandardCharsets.UTF_8)))
+                    .hasSize(2)
+                    .allMatch(found -> found.getNotAfter().toInstant().isAfter(limit)));
+    stack.reconnect();
   }
 
   /** The rows of each table, and the objects in the memory of each service. */
@@ -263,7 +329,8 @@ class ThreeYearsTest {
   }
 
   private void judge() {
-    assertThat(controlPlaneMachines).as("one renewal each eleven months").hasSize(4);
+    assertThat(controlPlaneMachines).as("one renewal each year").hasSize(4);
+    assertThat(warnedMachines).hasSize(3);
     assertThat(kubeconfigs.size()).as("one renewal each half year").isBetween(6, 8);
     Invariants.oneInstancePerMachine(stack.ledger().history(NAME));
     Invariants.etcdAlwaysHadItsQuorum(stack.ledger().history(NAME));

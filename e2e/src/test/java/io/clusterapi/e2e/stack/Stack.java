@@ -17,7 +17,6 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -134,9 +133,8 @@ public final class Stack implements AutoCloseable {
     return Objects.requireNonNull(plane, "this stack has real processes");
   }
 
-  /** Renews the certificates of the management API where that is due, as each start does. */
-  public void renewCertificates() {
-    local.pki().ensure(local.port(Component.GATEWAY), Instant.now());
+  /** Reads the administrator's kubeconfig again, as each run of kubectl does. */
+  public void reconnect() {
     api = ApiClient.of(local.kubeconfig());
     http = new RawApi(local);
   }

@@ -91,7 +91,9 @@ final class GetCertificates implements Runnable {
     if (within != null) {
       throw new Failure(
           "These certificates end within " + within.words() + ".",
-          "Renew a Machine's with clusterctl rollout restart, and an authority with clusterctl rotate cluster.");
+          entries.get(0).end().isBefore(now)
+              ? "A cluster that has expired cannot renew itself: follow \"Recover an expired cluster\" in docs/guide/certificates.md."
+              : "Renew a Machine's with clusterctl rollout restart, and an authority with clusterctl rotate cluster.");
     }
   }
 }

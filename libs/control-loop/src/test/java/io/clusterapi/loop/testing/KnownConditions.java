@@ -120,6 +120,7 @@ public final class KnownConditions {
               FaultFree: False=MachineHasFault
               EtcdSnapshotsCurrent: True=SnapshotVerified False=SnapshotLate,SnapshotFailed,NotSupported Unknown=WaitingForSnapshot
               MachinesAdopted: False=AdoptionFailed
+              CertificatesCurrent: False=CertificatesExpireSoon,CertificatesExpired
               EtcdDefragmented: False=NotDefragmented
               EtcdClusterHealthy: True=Healthy False=NotHealthy Unknown=HealthUnknown,InspectionFailed,ConnectionDown
               ControlPlaneComponentsHealthy: True=Healthy False=NotHealthy Unknown=HealthUnknown,InspectionFailed,ConnectionDown

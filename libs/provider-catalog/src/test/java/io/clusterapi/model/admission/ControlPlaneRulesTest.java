@@ -172,6 +172,24 @@ class ControlPlaneRulesTest {
   }
 
   @Test
+  void anAnnotationForCertificatesThatWouldHaveNoEffectIsReported() {
+    String path = "metadata.annotations";
+    String renewal = "{operations.clusterapi.io/certificate-renewal: %s}";
+    ObjectNode manual = with(KCP, path, renewal.formatted("manual"));
+    String date = "{machine.cluster.x-k8s.io/certificates-expiry: soon}";
+
+    assertThat(create(manual).warnings()).isEmpty();
+    assertThat(refusals(with(KCP, path, renewal.formatted("never"))))
+        .anyMatch(line -> line.endsWith("must be automatic or manual"));
+    assertThat(create(with(manual, "spec.rollout.before.certificatesExpiryDays", "9")).warnings())
+        .anyMatch(line -> line.contains("manual has no effect"));
+    assertThat(create(with("Cluster", path, renewal.formatted("manual"))).warnings())
+        .anyMatch(line -> line.contains("no effect on a Cluster"));
+    assertThat(create(with("Machine", path, date)).warnings())
+        .anyMatch(line -> line.contains("\"soon\" is ignored"));
+  }
+
+  @Test
   void membersMustAgreeOnTheTimeoutOfComponents() {
     String timeouts = ".timeouts.controlPlaneComponentHealthCheckSeconds";
     ObjectNode one = with(KCP, "spec.kubeadmConfigSpec.initConfiguration" + timeouts, "60");

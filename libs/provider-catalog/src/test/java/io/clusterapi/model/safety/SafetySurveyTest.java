@@ -67,7 +67,9 @@ class SafetySurveyTest {
       CredentialRotation/r | {spec: {clusterName: shop}, status: {phase: SwitchBack}} | Warning | RotationRuns | 20m 1h yes - undo 331d - | clusterctl describe cluster shop -n retail
       CredentialRotation/r | {spec: {clusterName: shop}, status: {phase: Switch, conditions: [{type: Stalled, status: 'True'}]}} | Unsafe | RotationStalled | 20m 1h yes - switch 331d - | clusterctl describe cluster shop -n retail
       Machine/m1 | status: {certificatesExpiryDate: '2027-01-24T09:00:00Z'} | Warning | CertificateEnds | 20m 1h yes - - 20d - | clusterctl rollout restart kcp/cp -n retail
-      KubeadmControlPlane/cp | metadata: {annotations: {operations.clusterapi.io/certificate-ends: 'etcd=2027-01-01T00:00:00Z'}} | Unsafe | CertificateEnds | 20m 1h yes - - ended - | clusterctl rotate cluster shop -n retail --targets EtcdCA
+      KubeadmControlPlane/cp | metadata: {annotations: {operations.clusterapi.io/certificate-ends: 'etcd=2027-01-01T00:00:00Z'}} | Unsafe | CertificateEnds | 20m 1h yes - - ended - | clusterctl describe cluster shop -n retail
+      KubeadmControlPlane/cp | metadata: {annotations: {operations.clusterapi.io/certificate-ends: 'etcd=2027-01-24T09:00:00Z'}} | Warning | CertificateEnds | 20m 1h yes - - 20d - | clusterctl rotate cluster shop -n retail --targets EtcdCA
+      Machine/m1 | status: {certificatesExpiryDate: '2027-01-01T00:00:00Z'} | Unsafe | CertificateEnds | 20m 1h yes - - ended - | clusterctl describe cluster shop -n retail
       Cluster/shop | status: {conditions: [{type: Available, status: 'False'}]} | Safe | NotAvailable | 20m 1h yes - - 331d - | clusterctl describe cluster shop -n retail
       Machine/m2 | {spec: {clusterName: shop}, status: {nodeRef: {name: m2}}} | Unknown | CertificatesUnknown | 20m 1h yes - - unknown - | clusterctl describe cluster shop -n retail
       KubeadmControlPlane/cp | spec: {version: v1.34.0} | Unknown | EtcdutlMissing | 20m 1h yes - - 331d - | kubectl edit kubeadmcontrolplane cp -n retail

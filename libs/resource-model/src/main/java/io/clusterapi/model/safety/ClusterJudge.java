@@ -322,7 +322,8 @@ final class ClusterJudge {
               "CertificateEnds",
               "The certificate of %s %s at %s."
                   .formatted(first.holder(), left.isNegative() ? "ended" : "ends", first.end()),
-              renewal(first));
+              // Neither a rollout nor a rotation works in a cluster that has expired.
+              left.isNegative() ? describe() : renewal(first));
     }
     return new Cell(
         verdict, left.isNegative() ? "ended" : formatSpan(left), first.holder(), first.end());

@@ -20,6 +20,7 @@ public enum Cause {
   ControlPlaneLost(Repair),
   ApiServerSilent(Retry),
   CertificatesUnusable(Retry),
+  CertificatesExpired(Repair),
   ClassNotReady(Retry),
   TopologyFailed(Repair),
   ExtensionHook(Release),

@@ -22,6 +22,9 @@ public final class Phrases {
   /** In a Machine's NodeReady. Kubelets pass it on from containerd and CRI-O. */
   static final String NO_NETWORK = "NetworkPluginNotReady";
 
+  /** In a Cluster's RemoteConnectionProbe. */
+  static final String EXPIRED = "the server's certificate has expired";
+
   /** Begins a control plane's CertificatesAvailable while nothing is wrong. */
   public static final String GENERATING = "Generating ";
 

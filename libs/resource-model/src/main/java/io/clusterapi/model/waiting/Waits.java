@@ -6,6 +6,7 @@ import io.clusterapi.model.Groups;
 import io.clusterapi.model.ManagedService;
 import io.clusterapi.model.conditions.Fault;
 import io.clusterapi.model.conditions.Referenced;
+import io.clusterapi.model.operations.CertificateRenewal;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -65,9 +66,10 @@ public final class Waits {
     Optional<Wait> hold = first(rollouts::findHold, groups::findHold, this::findTopologyHold);
     Wait wait =
         first(
-                () -> Pauses.ofCluster(cluster),
+                this::findPause,
                 () -> orders.findRestore().map(this::ofRestore),
                 groups::findLoss,
+                this::findExpiry,
                 this::findFailure,
                 this::findWork,
                 () -> hold,
@@ -75,6 +77,34 @@ public final class Waits {
             .orElseGet(
                 () -> Wait.of(Cause.None, "Waiting for nothing: the cluster is as declared"));
     return wait.with(hold.filter(other -> !other.equals(wait)).orElse(null), facts.unread());
+  }
+
+  /** A pause lets certificates expire, and resuming alone would not bring that cluster back. */
+  private Optional<Wait> findPause() {
+    return Pauses.ofCluster(cluster).map(pause -> findExpiry().orElse(pause));
+  }
+
+  /** By the dates that the control plane has read, or else by the failed TLS handshake. */
+  private Optional<Wait> findExpiry() {
+    Wait expired = Wait.of(Cause.CertificatesExpired, "Certificates of the cluster have expired");
+    return facts
+        .controlPlane()
+        .flatMap(
+            plane ->
+                Reported.unmet(plane, CertificateRenewal.CONDITION)
+                    .filter(condition -> condition.cause() == Cause.CertificatesExpired)
+                    .map(condition -> expired.about(plane).because(condition)))
+        .or(
+            () ->
+                Reported.unmet(cluster, "RemoteConnectionProbe")
+                    .filter(probe -> probe.message().contains(Phrases.EXPIRED))
+                    .map(probe -> expired.about(cluster).because(probe)))
+        .map(
+            wait ->
+                wait.then(
+                    "Keep the Machines, which hold the data, and follow \"Recover an expired"
+                        + " cluster\" in docs/guide/certificates.md. This lists the dates",
+                    "clusterctl get certificates -n " + Facts.word(Facts.namespace(cluster))));
   }
 
   private Wait ofDeletion() {

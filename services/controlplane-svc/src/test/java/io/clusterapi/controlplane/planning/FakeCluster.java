@@ -118,6 +118,9 @@ public final class FakeCluster {
   /** When the certificates on a Machine's host end. */
   public final Map<String, Instant> certificates = new TreeMap<>();
 
+  /** Of the certificates of new Machines. */
+  public Duration validity = Duration.ofDays(365);
+
   /** Removing a leading member hands over first, as the operation does; else that is a mistake. */
   public boolean handsOver;
 
@@ -362,7 +365,7 @@ public final class FakeCluster {
     }
     machine.joined = true;
     members.add(machine.name());
-    certificates.put(machine.name(), table.now.plus(Duration.ofDays(365)));
+    certificates.put(machine.name(), table.now.plus(validity));
     done.add("join " + machine.name());
     publishMachines();
     reports.publishWorkload();

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.ForeignKinds;
 import io.clusterapi.model.UnservedKinds;
+import io.clusterapi.model.admission.CertificateAnnotationRules;
 import io.clusterapi.model.admission.Cidrs;
 import io.clusterapi.model.admission.Problems;
 import io.clusterapi.model.admission.Rules;
@@ -23,6 +24,7 @@ public final class ClusterRules implements Rules {
 
   @Override
   public void validate(ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
+    CertificateAnnotationRules.checkCluster(object, problems);
     for (String reference : new String[] {"infrastructureRef", "controlPlaneRef"}) {
       boolean had = existing.filter(old -> old.path("spec").has(reference)).isPresent();
       if (had && !object.path("spec").has(reference)) {

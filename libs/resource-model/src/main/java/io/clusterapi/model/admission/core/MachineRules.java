@@ -2,6 +2,7 @@ package io.clusterapi.model.admission.core;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Groups;
+import io.clusterapi.model.admission.CertificateAnnotationRules;
 import io.clusterapi.model.admission.Problems;
 import io.clusterapi.model.admission.Rules;
 import io.clusterapi.model.admission.TaintRules;
@@ -30,6 +31,7 @@ public final class MachineRules implements Rules {
       MachineSpecRules.bootstrap(object, "spec", problems);
     }
     MachineSpecRules.clusterNameUnchanged(object, existing, problems);
+    CertificateAnnotationRules.checkMachine(object, problems);
     Versions.check(object, "spec.version", problems);
     TaintRules.check(Trees.at(object, "spec.taints"), "spec.taints", ofControlPlane, problems);
   }

@@ -2,6 +2,7 @@ package io.clusterapi.model.admission.kubeadm;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.admission.CertificateAnnotationRules;
 import io.clusterapi.model.admission.ChangedPaths;
 import io.clusterapi.model.admission.Problems;
 import io.clusterapi.model.admission.Rules;
@@ -66,6 +67,7 @@ public final class KubeadmControlPlaneRules implements Rules {
     replicas(object.path("spec"), problems);
     Versions.check(object, "spec.version", problems);
     ControlPlaneSpecRules.check(object, "spec", problems);
+    CertificateAnnotationRules.checkControlPlane(object, existing, problems);
     existing.ifPresent(old -> update(object, old, problems));
     // An object that was stored with such a flag must stay writable, for its finalizers too.
     if (existing.map(old -> removedFlags(old).isEmpty()).orElse(true)) {

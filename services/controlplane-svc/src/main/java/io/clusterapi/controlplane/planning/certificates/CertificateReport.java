@@ -18,13 +18,15 @@ import io.clusterapi.model.operations.CertificateEnds;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
- * When a cluster's certificates end, for the annotation and the metric.
+ * When a cluster's certificates expire, for the annotation, the condition and the metric.
  *
  * @param ends by the suffix of the Secret's name; "machines" has the earliest end of the control
  *     plane's Machines
@@ -51,8 +53,15 @@ public record CertificateReport(Map<String, Instant> ends) {
     Map<String, Instant> ends =
         CertificateEnds.parse(
             Metadata.annotations(scope.object()).getOrDefault(CertificateEnds.ANNOTATION, ""));
-    ControlPlaneMachine.all(scope.object(), scope.memory(), scope.snapshot()).stream()
-        .flatMap(machine -> CertificateExpiry.of(machine).stream())
+    List<ControlPlaneMachine> machines =
+        ControlPlaneMachine.all(scope.object(), scope.memory(), scope.snapshot());
+    ExpiryCondition.update(ends, machines, scope);
+    machines.stream()
+        .flatMap(
+            machine ->
+                Stream.of(
+                    CertificateExpiry.overridden(machine), CertificateExpiry.recorded(machine)))
+        .flatMap(Optional::stream)
         .min(Comparator.naturalOrder())
         .ifPresent(end -> ends.put("machines", end));
     if (!ends.isEmpty()) {

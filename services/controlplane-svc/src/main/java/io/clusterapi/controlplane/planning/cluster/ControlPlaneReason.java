@@ -17,6 +17,8 @@ public enum ControlPlaneReason implements Reason {
   // machines
   Initializing,
   HoldOverridden,
+  CertificatesExpireSoon,
+  CertificatesExpired,
   Initialized,
   NotInitialized,
   ScalingUp,

@@ -1,5 +1,7 @@
 package io.clusterapi.controlplane.planning.cluster;
 
+import io.clusterapi.model.operations.CertificateRenewal;
+
 /** Labels, annotations and finalizers of control planes and bootstrap; upstream's names. */
 public final class Labels {
   public static final String CLUSTER = "cluster.x-k8s.io/cluster-name";
@@ -36,7 +38,7 @@ public final class Labels {
   public static final String REMEDIATION_FOR = "controlplane.cluster.x-k8s.io/remediation-for";
 
   /** On a KubeadmConfig or Machine: when the certificates on its host expire, in RFC 3339. */
-  public static final String CERTIFICATES_EXPIRY = "machine.cluster.x-k8s.io/certificates-expiry";
+  public static final String CERTIFICATES_EXPIRY = CertificateRenewal.EXPIRY;
 
   /** On a control plane: the user manages CoreDNS. */
   public static final String SKIP_COREDNS = "controlplane.cluster.x-k8s.io/skip-coredns";

@@ -8,6 +8,7 @@ import io.clusterapi.controlplane.planning.cluster.ControlPlaneReason;
 import io.clusterapi.controlplane.planning.cluster.KnownCluster;
 import io.clusterapi.controlplane.planning.cluster.Labels;
 import io.clusterapi.controlplane.planning.cluster.Metadata;
+import io.clusterapi.controlplane.planning.machines.CertificateExpiry;
 import io.clusterapi.controlplane.planning.machines.ControlPlaneScope;
 import io.clusterapi.controlplane.planning.machines.MachineRequests;
 import io.clusterapi.controlplane.planning.machines.UpToDate;
@@ -170,6 +171,7 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
       MemberRemoval.cancel(scope);
       return;
     }
+    CertificateExpiry.plan(scope);
     if (Defragmentation.plan(scope)) {
       scope.block("an etcd member is being defragmented");
       MemberRemoval.cancel(scope);
@@ -207,7 +209,7 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
     }
   }
 
-  /** Only reports the pause and the snapshots, and stops the work on etcd members. */
+  /** Only reports the pause, snapshots and certificates, and stops the work on etcd members. */
   private static ResourcePlan<KubeadmControlPlane> planPaused(
       KubeadmControlPlane controlPlane, KnownCluster cluster, ClusterSnapshot snapshot) {
     controlPlane.getStatus().conditions =

@@ -2,6 +2,7 @@ package io.clusterapi.controlplane.planning.machines;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.controlplane.planning.cluster.ControlPlaneReason;
+import io.clusterapi.controlplane.planning.cluster.ControlPlaneSpecs;
 import io.clusterapi.controlplane.planning.cluster.Labels;
 import io.clusterapi.controlplane.planning.cluster.Metadata;
 import io.clusterapi.controlplane.planning.cluster.Requests;
@@ -14,24 +15,32 @@ import io.clusterapi.model.bootstrap.InitConfiguration;
 import io.clusterapi.model.bootstrap.JoinConfiguration;
 import io.clusterapi.model.bootstrap.KubeadmConfig;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
+import io.clusterapi.model.operations.CertificateRenewal;
 import io.clusterapi.planning.Note;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
- * Tracks when the certificates on each Machine's host expire. They are read after the Machine has
- * joined. They are read again before the Machine is replaced for them, because a user may have
- * renewed them on the host.
+ * Tracks when the certificates of each Machine expire. They are read after the Machine has joined.
+ * A user may renew them by hand, so they are read again each day of their last month, and before
+ * the Machine is replaced for them.
  */
 public final class CertificateExpiry {
   public static final String READ = "read-certificate-expiry";
 
   private static final int API_SERVER_PORT = 6443;
+  private static final Duration INTERVAL = Duration.ofDays(1);
+  private static final Duration INTERVAL_WHEN_EXPIRED = Duration.ofMinutes(5);
+
+  /** The first read waits this long for the end of a rollout or of scaling. */
+  private static final Duration FIRST_READ_DELAY = Duration.ofHours(1);
 
   private CertificateExpiry() {}
 
@@ -39,101 +48,157 @@ public final class CertificateExpiry {
    * The expiry from the user's annotation on the Machine, else as it was read; empty if unknown.
    */
   public static Optional<Instant> of(ControlPlaneMachine machine) {
-    return machine
-        .desired()
-        .flatMap(desired -> annotatedExpiry(desired.getMeta().getAnnotations()))
-        .or(
-            () ->
-                machine.config().flatMap(config -> annotatedExpiry(Metadata.annotations(config))));
+    return overridden(machine).or(() -> recorded(machine));
   }
 
-  private static Optional<Instant> annotatedExpiry(Map<String, String> annotations) {
-    String text = annotations.get(Labels.CERTIFICATES_EXPIRY);
-    try {
-      return text == null ? Optional.empty() : Optional.of(OffsetDateTime.parse(text).toInstant());
-    } catch (DateTimeParseException e) {
-      return Optional.empty();
-    }
+  /** The date in the user's annotation on the Machine. */
+  public static Optional<Instant> overridden(ControlPlaneMachine machine) {
+    return machine.desired().flatMap(desired -> annotated(desired.getMeta().getAnnotations()));
   }
 
-  /**
-   * When the Machine is due for replacement because of its certificates. Never if it was created
-   * after that time, because its replacement would be due at once too.
-   */
-  static Optional<Instant> replacementDue(
-      KubeadmControlPlane controlPlane, ControlPlaneMachine machine) {
-    return Optional.ofNullable(controlPlane.getSpec().rollout)
-        .map(rollout -> rollout.before)
-        .map(before -> before.certificatesExpiryDays)
-        .flatMap(days -> of(machine).map(expiry -> expiry.minus(Duration.ofDays(days))))
-        .filter(due -> UpToDate.requestedAt(machine).isBefore(due));
+  /** The date that was last read from the Machine's API server. */
+  public static Optional<Instant> recorded(ControlPlaneMachine machine) {
+    return machine.config().flatMap(config -> annotated(Metadata.annotations(config)));
   }
 
-  /** Whether the expiry was read again after it became due. */
-  static boolean isConfirmed(ControlPlaneMachine machine, ControlPlaneMemory memory) {
-    return of(machine)
-        .map(expiry -> expiry.toString().equals(memory.certificatesConfirmed().get(machine.name())))
-        .orElse(false);
+  private static Optional<Instant> annotated(Map<String, String> annotations) {
+    return CertificateRenewal.parseExpiry(annotations.get(Labels.CERTIFICATES_EXPIRY));
+  }
+
+  /** Whether the replacement is due, by the user's date or by one that was checked since then. */
+  static boolean needsReplacement(
+      KubeadmControlPlane controlPlane,
+      ControlPlaneMachine machine,
+      ControlPlaneMemory memory,
+      Instant now) {
+    return RenewalSchedule.due(controlPlane, machine)
+        .filter(due -> !now.isBefore(due))
+        .filter(due -> overridden(machine).isPresent() || !checkedAt(machine, memory).isBefore(due))
+        .isPresent();
+  }
+
+  private static Instant checkedAt(ControlPlaneMachine machine, ControlPlaneMemory memory) {
+    return CertificateRenewal.parseExpiry(memory.certificatesConfirmed().get(machine.name()))
+        .orElse(Instant.EPOCH);
   }
 
   public static void plan(ControlPlaneScope scope) {
-    if (!scope.initialized() || !scope.connected()) {
+    if (!scope.initialized()) {
       return;
     }
-    Map<String, String> confirmed = new TreeMap<>();
+    Map<String, String> checks = new TreeMap<>();
+    Set<String> readable = new HashSet<>();
     for (ControlPlaneMachine machine : scope.machines()) {
-      if (machine.deleting() || machine.nodeName().isEmpty() || machine.config().isEmpty()) {
+      if (scope.isLeaving(machine) || machine.nodeName().isEmpty() || machine.config().isEmpty()) {
         continue;
       }
-      boolean due =
-          replacementDue(scope.permitted(), machine)
-              .filter(at -> !scope.now().isBefore(at))
-              .isPresent();
-      Operation read = scope.operation(READ, machine.uid());
-      if (of(machine).isPresent() && !due) {
-        read.forget();
-      } else if (due && isConfirmed(machine, scope.memory())) {
-        confirmed.put(machine.name(), of(machine).orElseThrow().toString());
-      } else {
-        readExpiry(read, machine, scope)
-            .ifPresent(expiry -> confirmed.put(machine.name(), expiry.toString()));
+      Instant checked = checkedAt(machine, scope.memory());
+      if (scope.connected()) {
+        readable.add(machine.uid());
+        checked = check(machine, scope) ? scope.now() : checked;
+      } else if (recorded(machine).filter(scope.now()::isAfter).isPresent()) {
+        // When an expired cluster answers again, somebody has probably renewed its certificates.
+        continue;
+      }
+      if (checked.isAfter(Instant.EPOCH)) {
+        checks.put(machine.name(), checked.toString());
       }
     }
-    if (!confirmed.equals(scope.memory().certificatesConfirmed())) {
-      scope.remember(scope.memory().withCertificatesConfirmed(confirmed));
+    scope.operations(READ).stream()
+        .filter(read -> !readable.contains(read.key()))
+        .forEach(Operation::forget);
+    if (!checks.equals(scope.memory().certificatesConfirmed())) {
+      scope.remember(scope.memory().withCertificatesConfirmed(checks));
     }
   }
 
-  private static Optional<Instant> readExpiry(
-      Operation read, ControlPlaneMachine machine, ControlPlaneScope scope) {
-    switch (read.take(Requests.AFTER_FAILURE)) {
+  /** Reads the date when that is due. Returns true if a check has just ended. */
+  private static boolean check(ControlPlaneMachine machine, ControlPlaneScope scope) {
+    Operation read = scope.operation(READ, machine.uid());
+    return switch (read.take(Requests.AFTER_FAILURE)) {
       case NOT_BEGUN -> {
-        ObjectNode request = scope.request();
-        request.put("node", machine.nodeName());
-        request.put("port", port(machine.config().orElseThrow()));
-        read.begin(
-            request.toString(),
-            Note.of(
-                ControlPlaneReason.ReadingCertificate,
-                "reading when the certificates on Node %s end",
-                machine.nodeName()));
+        Instant next = nextRead(machine, scope);
+        if (scope.now().isBefore(next)) {
+          scope.wakeAt(next);
+        } else {
+          begin(read, machine, scope);
+        }
+        yield false;
       }
       case SUCCEEDED -> {
-        Instant expiry = parseExpiry(read);
-        KubeadmConfig next = Mapper.copy(machine.config().orElseThrow(), KubeadmConfig.class);
-        Metadata.setAnnotation(next, Labels.CERTIFICATES_EXPIRY, expiry.toString());
-        scope.effect(
-            new Effect.Update(
-                next,
-                Note.of(
-                    ControlPlaneReason.ReadingCertificate, "its certificates end at %s", expiry)));
-        return Optional.of(expiry);
+        record(parseExpiry(read), machine, scope);
+        yield true;
       }
-      case UNDER_WAY, FAILED -> {
-        // The operation retries by itself, or begins again after a pause.
-      }
+      case UNDER_WAY, FAILED -> read.problem().isPresent() && trustsRecord(machine, scope);
+    };
+  }
+
+  private static Instant nextRead(ControlPlaneMachine machine, ControlPlaneScope scope) {
+    Instant expiry = recorded(machine).orElse(null);
+    if (expiry == null) {
+      boolean settled =
+          scope.machines().size() == ControlPlaneSpecs.replicas(scope.object())
+              && scope.machines().stream().allMatch(scope.upToDate()::test);
+      return settled ? scope.now() : UpToDate.requestedAt(machine).plus(FIRST_READ_DELAY);
     }
-    return Optional.empty();
+    Instant last = checkedAt(machine, scope.memory());
+    // A KubeadmConfig inherits the annotations of the machine template.
+    boolean inherited = last.equals(Instant.EPOCH) && overridden(machine).isPresent();
+    if (inherited || last.isAfter(scope.now())) {
+      return scope.now();
+    }
+    // A day before the warning, so that a renewal by hand prevents it.
+    Instant lastMonth = expiry.minus(RenewalSchedule.WARNING).minus(INTERVAL);
+    Instant regular =
+        last.isBefore(lastMonth)
+            ? lastMonth
+            : last.plus(last.isBefore(expiry) ? INTERVAL : INTERVAL_WHEN_EXPIRED);
+    return Stream.concat(
+            Stream.of(regular, expiry), RenewalSchedule.due(scope.object(), machine).stream())
+        .filter(last::isBefore)
+        .min(Comparator.naturalOrder())
+        .orElseThrow();
+  }
+
+  /** A read that keeps failing delays the renewal by at most half of the remaining time. */
+  private static boolean trustsRecord(ControlPlaneMachine machine, ControlPlaneScope scope) {
+    Optional<Instant> expiry = recorded(machine).filter(scope.now()::isBefore);
+    Optional<Instant> due =
+        RenewalSchedule.due(scope.object(), machine)
+            .filter(checkedAt(machine, scope.memory())::isBefore);
+    if (expiry.isEmpty() || due.isEmpty()) {
+      return false;
+    }
+    Instant limit = due.get().plus(Duration.between(due.get(), expiry.get()).dividedBy(2));
+    if (scope.now().isBefore(limit)) {
+      scope.wakeAt(limit);
+      return false;
+    }
+    return true;
+  }
+
+  private static void begin(Operation read, ControlPlaneMachine machine, ControlPlaneScope scope) {
+    ObjectNode request = scope.request();
+    request.put("node", machine.nodeName());
+    request.put("port", port(machine.config().orElseThrow()));
+    read.begin(
+        request.toString(),
+        Note.of(
+            ControlPlaneReason.ReadingCertificate,
+            "reading when the certificates on Node %s end",
+            machine.nodeName()));
+  }
+
+  private static void record(Instant expiry, ControlPlaneMachine machine, ControlPlaneScope scope) {
+    if (!recorded(machine).equals(Optional.of(expiry))) {
+      KubeadmConfig next = Mapper.copy(machine.config().orElseThrow(), KubeadmConfig.class);
+      Metadata.setAnnotation(next, Labels.CERTIFICATES_EXPIRY, expiry.toString());
+      scope.effect(
+          new Effect.Update(
+              next,
+              Note.of(
+                  ControlPlaneReason.ReadingCertificate, "its certificates end at %s", expiry)));
+    }
   }
 
   private static Instant parseExpiry(Operation read) {

@@ -13,9 +13,7 @@ import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Obstacles;
 import io.clusterapi.loop.plan.RolloutGate;
-import io.clusterapi.model.Mapper;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
-import io.clusterapi.model.controlplane.KubeadmControlPlaneSpec;
 import io.clusterapi.model.operations.EtcdRestore;
 import io.clusterapi.model.operations.EtcdSnapshot;
 import io.clusterapi.model.rollout.PublishedFacts;
@@ -32,9 +30,6 @@ import java.util.function.BooleanSupplier;
  * builds new ones.
  */
 public final class ReplacementGate {
-  /** A held rollout would have renewed the certificates, so a hold must not outlast them. */
-  private static final int LAST_DAYS = 7;
-
   private final KubeadmControlPlane controlPlane;
   private final UpToDate declared;
   private final RunningSpec running;
@@ -82,10 +77,7 @@ public final class ReplacementGate {
     boolean follows =
         admitsEdit()
             || (edit() != Activity.Upgrade && restore.filter(this::followsEdits).isPresent());
-    KubeadmControlPlane spec = follows ? controlPlane : running.applyTo(controlPlane);
-    // A topology holds a change by leaving this spec as it is.
-    boolean held = !admitsEdit() || RolloutGate.isWaiting(snapshot);
-    this.permitted = held ? renewingInTime(spec) : spec;
+    this.permitted = follows ? controlPlane : running.applyTo(controlPlane);
     UpToDate differences =
         permitted == controlPlane
             ? declared
@@ -134,19 +126,6 @@ public final class ReplacementGate {
 
   public boolean admitsRepair() {
     return obstacles.findStop(Activity.Repair, gate.hasPermit()).isEmpty();
-  }
-
-  private static KubeadmControlPlane renewingInTime(KubeadmControlPlane controlPlane) {
-    KubeadmControlPlane copy = Mapper.copy(controlPlane, KubeadmControlPlane.class);
-    KubeadmControlPlaneSpec spec = copy.getSpec();
-    if (spec.rollout == null) {
-      spec.rollout = new KubeadmControlPlaneSpec.Rollout();
-    }
-    if (spec.rollout.before == null || spec.rollout.before.certificatesExpiryDays == null) {
-      spec.rollout.before = new KubeadmControlPlaneSpec.RolloutBefore();
-      spec.rollout.before.certificatesExpiryDays = LAST_DAYS;
-    }
-    return copy;
   }
 
   /** Whether the declared spec may reach the Machines. */

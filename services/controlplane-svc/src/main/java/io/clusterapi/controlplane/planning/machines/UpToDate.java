@@ -104,10 +104,7 @@ public record UpToDate(Map<String, List<String>> differences) {
     template(machine)
         .filter(used -> !used.equals(wanted))
         .ifPresent(used -> found.add(template.kind + " is not up-to-date"));
-    if (CertificateExpiry.replacementDue(controlPlane, machine)
-            .filter(at -> !now.isBefore(at))
-            .isPresent()
-        && CertificateExpiry.isConfirmed(machine, memory)) {
+    if (CertificateExpiry.needsReplacement(controlPlane, machine, memory, now)) {
       found.add(EXPIRING);
     }
     if (isTooOld(machine, rolloutAfter(controlPlane), now)) {
@@ -169,8 +166,7 @@ public record UpToDate(Map<String, List<String>> differences) {
       KubeadmControlPlane controlPlane, List<ControlPlaneMachine> machines) {
     return Stream.concat(
         rolloutAfter(controlPlane).stream(),
-        machines.stream()
-            .flatMap(machine -> CertificateExpiry.replacementDue(controlPlane, machine).stream()));
+        machines.stream().flatMap(machine -> RenewalSchedule.due(controlPlane, machine).stream()));
   }
 
   /** Machines that were created before this time are replaced once it has passed. */

@@ -7,7 +7,6 @@ import io.clusterapi.controlplane.planning.cluster.ControlPlaneReason;
 import io.clusterapi.controlplane.planning.cluster.ControlPlaneSpecs;
 import io.clusterapi.controlplane.planning.cluster.KnownCluster;
 import io.clusterapi.controlplane.planning.cluster.Labels;
-import io.clusterapi.controlplane.planning.machines.CertificateExpiry;
 import io.clusterapi.controlplane.planning.machines.ControlPlaneScope;
 import io.clusterapi.controlplane.planning.machines.FailureDomains;
 import io.clusterapi.controlplane.planning.machines.HeldMachines;
@@ -95,12 +94,9 @@ public final class Scaling {
     boolean down =
         !up && (outdated || scope.machines().size() > ControlPlaneSpecs.replicas(scope.object()));
     if (!up && !down) {
-      if (scope.connected()) {
-        if (scope.replacementGate().admitsEdit()) {
-          KubeProxySync.plan(scope);
-          CoreDnsSync.plan(scope);
-        }
-        CertificateExpiry.plan(scope);
+      if (scope.connected() && scope.replacementGate().admitsEdit()) {
+        KubeProxySync.plan(scope);
+        CoreDnsSync.plan(scope);
       }
       return;
     }

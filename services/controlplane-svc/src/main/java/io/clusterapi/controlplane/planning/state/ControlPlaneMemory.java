@@ -30,8 +30,8 @@ import java.util.TreeSet;
  * @param kubeProxySynced hash of the settings last applied to kube-proxy; null while unknown, as
  *     after an adoption or an upgrade from a release without this field
  * @param coreDnsSynced hash of the settings last applied to CoreDNS; null while unknown
- * @param certificatesConfirmed expiry dates that were read again after they became due, by the
- *     Machine's name
+ * @param certificatesConfirmed when each Machine's expiry date was last checked, by its name.
+ *     Release 0.6 stores the confirmed expiry date instead; each reads again after the other
  * @param unservedSince epoch milliseconds since when no Machine of an available control plane has
  *     had all its Pods ready; else null
  * @param asked when the last unanswered command went to machine-svc; null until a plan has noticed
