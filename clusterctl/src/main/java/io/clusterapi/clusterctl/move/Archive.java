@@ -1,19 +1,25 @@
 package io.clusterapi.clusterctl.move;
 
+import static io.clusterapi.model.archive.ArchiveWriter.INDEX;
+import static io.clusterapi.model.archive.ArchiveWriter.SALT;
+
+import com.fasterxml.jackson.core.type.TypeReference;
 import io.clusterapi.clusterctl.DraftFile;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
-import io.clusterapi.model.move.DeletedObject;
+import io.clusterapi.model.archive.ArchiveCipher;
+import io.clusterapi.model.archive.ArchiveIndex;
+import io.clusterapi.model.archive.ArchiveWriter;
+import io.clusterapi.model.archive.Pages;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MoveItem;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,42 +27,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
-import java.util.zip.ZipOutputStream;
 
-/**
- * Clusters in one encrypted file: a ZIP with the salt, an index, and a numbered part for each
- * entry. No name of an object becomes a name of a file.
- */
+/** Clusters in one encrypted file, in the format of {@link ArchiveWriter}. */
 final class Archive implements Store {
   private static final String FILE = "clusters.capi";
 
-  /** Its name tells the version of the format. */
-  private static final String SALT = "salt.v1";
-
-  private static final String INDEX = "index";
-
   private final Path file;
   private final ArchiveCipher cipher;
-  private final Index index;
+  private final ArchiveIndex<MovePlan> index;
   private final Map<String, String> parts = new HashMap<>();
 
-  /**
-   * @param id of the move that wrote the archive
-   * @param backup null unless it holds a whole management plane
-   */
-  record Index(
-      String id,
-      String version,
-      Map<Owner, String> identityNamespaces,
-      MovePlan plan,
-      OfPlane backup) {}
+  /** Writes an archive with the given writer. */
+  interface Content {
+    void write(ArchiveWriter writer, OutputStream out) throws IOException;
+  }
 
-  /**
-   * @param uncollected for each service, the deleted owners whose dependants it still had
-   */
-  record OfPlane(Instant takenAt, Map<Owner, List<DeletedObject>> uncollected) {}
-
-  private Archive(Path file, ArchiveCipher cipher, Index index) {
+  private Archive(Path file, ArchiveCipher cipher, ArchiveIndex<MovePlan> index) {
     this.file = file;
     this.cipher = cipher;
     this.index = index;
@@ -86,7 +72,7 @@ final class Archive implements Store {
   static Archive openFile(Path file, String passphrase) {
     try (ZipFile zip = new ZipFile(file.toFile())) {
       ArchiveCipher cipher = new ArchiveCipher(passphrase, bytes(zip, SALT));
-      Index index = Mapper.json().readValue(cipher.decrypt(INDEX, bytes(zip, INDEX)), Index.class);
+      ArchiveIndex<MovePlan> index = Mapper.json().readValue(cipher.decrypt(INDEX, bytes(zip, INDEX)), new TypeReference<>() {});
       return new Archive(file, cipher, index).verified();
     } catch (GeneralSecurityException e) {
       throw new Failure(
@@ -99,21 +85,19 @@ final class Archive implements Store {
 
   /** Writes an archive to the disk and reads it back. The file appears whole or not at all. */
   static void write(Path directory, String passphrase, String id, Store source, MovePlan plan) {
-    writeFile(
-        file(directory),
-        passphrase,
-        source,
-        new Index(id, source.version(), source.identityNamespaces(), plan, null));
+    ArchiveIndex<MovePlan> index = new ArchiveIndex<>(id, source.version(), source.identityNamespaces(), plan, null);
+    writeFile(file(directory), passphrase, (writer, out) -> writer.write(out, index, List.of(plan.all()), source::read));
   }
 
-  static void writeFile(Path file, String passphrase, Store source, Index index) {
+  static void writeFile(Path file, String passphrase, Content content) {
     try (DraftFile draft = new DraftFile(file)) {
-      byte[] salt = ArchiveCipher.random(16);
-      Archive archive = new Archive(draft.path(), new ArchiveCipher(passphrase, salt), index);
-      archive.fill(salt, source);
-      archive.verified();
+      ArchiveWriter writer = new ArchiveWriter(passphrase);
+      try (OutputStream out = Files.newOutputStream(draft.path())) {
+        content.write(writer, out);
+      }
+      writer.verify(Files.newInputStream(draft.path()));
       draft.publish();
-    } catch (IOException | GeneralSecurityException e) {
+    } catch (IOException e) {
       Refusal.ifAny(
           List.of(
               "%s cannot be written: %s.\nName a folder that you may write to and that has room."
@@ -121,33 +105,12 @@ final class Archive implements Store {
     }
   }
 
-  private void fill(byte[] salt, Store source) throws IOException, GeneralSecurityException {
-    try (ZipOutputStream zip =
-        new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
-      zip.setLevel(0);
-      zip.putNextEntry(new ZipEntry(SALT));
-      zip.write(salt);
-      put(zip, INDEX, index);
-      for (List<MoveEntry> page : Pages.of(plan().all())) {
-        for (MoveItem item : source.read(page)) {
-          put(zip, parts.get(item.entry().key()), item);
-        }
-      }
-    }
-  }
-
-  private void put(ZipOutputStream zip, String part, Object value)
-      throws IOException, GeneralSecurityException {
-    zip.putNextEntry(new ZipEntry(part));
-    zip.write(cipher.encrypt(part, Mapper.json().writeValueAsBytes(value)));
-  }
-
   private Archive verified() {
     Pages.of(plan().all()).forEach(this::read);
     return this;
   }
 
-  Optional<OfPlane> backup() {
+  Optional<ArchiveIndex.OfPlane> backup() {
     return Optional.ofNullable(index.backup());
   }
 

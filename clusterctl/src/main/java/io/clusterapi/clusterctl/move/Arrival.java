@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.OperationKinds;
 import io.clusterapi.model.ProviderCatalog;
+import io.clusterapi.model.archive.Pages;
 import io.clusterapi.model.feature.Features;
 import io.clusterapi.model.move.Move;
 import io.clusterapi.model.move.MoveEntry;

@@ -1,8 +1,8 @@
 package io.clusterapi.clusterctl.move;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.clusterapi.model.Kind;
-import io.clusterapi.model.Kinds;
+import io.clusterapi.model.archive.BackupSource;
+import io.clusterapi.model.archive.Pages;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MoveItem;
 import java.util.ArrayList;
@@ -125,17 +125,7 @@ record Departure(MovePlan plan, List<String> problems, List<String> leavingProbl
             || entry.kind().equals("Namespace"));
   }
 
-  /**
-   * A provider that is switched off still has its tables, and would keep the cluster's machines.
-   */
-  static Optional<String> missingProvider(Plane source, MoveItem cluster) {
-    String kind = cluster.content().at("/spec/infrastructureRef/kind").asText();
-    return Kinds.findByArgument(kind)
-        .map(Kind::owner)
-        .filter(owner -> !source.runs(owner))
-        .map(
-            owner ->
-                "%s has spec.infrastructureRef.kind %s.\nThe source does not run %s: start it there.\nA foreign provider's cluster cannot move."
-                    .formatted(cluster.entry().key(), kind, owner.service()));
+  private static Optional<String> missingProvider(Plane source, MoveItem cluster) {
+    return BackupSource.missingProvider(owner -> !source.runs(owner), cluster);
   }
 }

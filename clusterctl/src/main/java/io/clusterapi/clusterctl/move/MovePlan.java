@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.AccessKinds;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.archive.ArchiveIndex;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MovingObjects;
 import java.util.ArrayDeque;
@@ -73,7 +74,7 @@ record MovePlan(
             .map(MoveEntry::namespace)
             .filter(name -> !name.isEmpty())
             .distinct()
-            .map(name -> namespace(name, stored.get(name)))
+            .map(name -> ArchiveIndex.namespace(name, stored.get(name)))
             .toList());
   }
 
@@ -138,10 +139,11 @@ record MovePlan(
 
   /** For example "2 clusters (41 objects)". */
   String amount() {
-    return "%s (%s)"
-        .formatted(
-            count(objects().filter(MovePlan::isCluster).count(), "cluster"),
-            count(objects().count(), "object"));
+    return amount(objects().filter(MovePlan::isCluster).count(), objects().count());
+  }
+
+  static String amount(long clusters, long objects) {
+    return "%s (%s)".formatted(count(clusters, "cluster"), count(objects, "object"));
   }
 
   /** The plan for people. */
@@ -184,16 +186,5 @@ record MovePlan(
       }
     }
     return reached;
-  }
-
-  /** Keeps the labels, since identities allow namespaces by them. */
-  static ObjectNode namespace(String name, JsonNode stored) {
-    ObjectNode namespace =
-        Mapper.json().createObjectNode().put("apiVersion", "v1").put("kind", "Namespace");
-    ObjectNode metadata = namespace.putObject("metadata").put("name", name);
-    if (stored != null && stored.at("/metadata/labels").isObject()) {
-      metadata.set("labels", stored.at("/metadata/labels"));
-    }
-    return namespace;
   }
 }

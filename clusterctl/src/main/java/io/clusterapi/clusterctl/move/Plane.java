@@ -8,6 +8,7 @@ import io.clusterapi.clusterctl.install.PlaneLevel;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.ProviderCatalog;
+import io.clusterapi.model.archive.Pages;
 import io.clusterapi.model.feature.Features;
 import io.clusterapi.model.move.BackupParticipant;
 import io.clusterapi.model.move.Finding;

@@ -2,6 +2,7 @@ package io.clusterapi.clusterctl.move;
 
 import io.clusterapi.clusterctl.OperationObjects;
 import io.clusterapi.model.Owner;
+import io.clusterapi.model.archive.Pages;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.move.CloudAccount;
 import io.clusterapi.model.move.CloudSearch;
@@ -146,14 +147,14 @@ final class PlaneComparison {
   private void findRepairs(List<MoveEntry> entries) {
     Set<ClusterName> checked =
         entries.stream()
-            .filter(entry -> PlaneBackup.isObject(entry, "MachineHealthCheck"))
+            .filter(entry -> entry.isObject("MachineHealthCheck"))
             .map(PlaneComparison::clusterOf)
             .collect(Collectors.toSet());
     List<MoveEntry> machines =
         entries.stream()
             .filter(
                 entry ->
-                    PlaneBackup.isObject(entry, "Machine") && checked.contains(clusterOf(entry)))
+                    entry.isObject("Machine") && checked.contains(clusterOf(entry)))
             .toList();
     for (List<MoveEntry> page : Pages.of(machines)) {
       for (MoveItem machine : plane.read(page)) {

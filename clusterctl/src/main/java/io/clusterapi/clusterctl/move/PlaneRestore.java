@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.model.Owner;
+import io.clusterapi.model.archive.ArchiveIndex;
+import io.clusterapi.model.archive.Pages;
 import io.clusterapi.model.move.HeldCluster;
 import io.clusterapi.model.move.Move;
 import io.clusterapi.model.move.MoveEntry;
@@ -28,7 +30,7 @@ public final class PlaneRestore {
       "Restore onto a plane with an empty database and an empty Kafka.";
 
   private final Archive archive;
-  private final Archive.OfPlane backup;
+  private final ArchiveIndex.OfPlane backup;
   private final Consumer<String> out;
 
   /** Opens a backup and checks every part of it. */
@@ -115,7 +117,7 @@ public final class PlaneRestore {
                   "Run that command again.");
             });
     target.entries().stream()
-        .filter(entry -> !PlaneBackup.isObject(entry, "Namespace"))
+        .filter(entry -> !entry.isObject("Namespace"))
         .min(Comparator.comparing(entry -> !MovePlan.isCluster(entry)))
         .ifPresent(
             entry -> {

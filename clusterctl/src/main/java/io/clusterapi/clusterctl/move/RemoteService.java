@@ -2,8 +2,11 @@ package io.clusterapi.clusterctl.move;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.clusterctl.ApiClient;
+import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
+import io.clusterapi.model.archive.RemoteBackups;
 import io.clusterapi.model.move.BackupParticipant;
 import io.clusterapi.model.move.Finding;
 import io.clusterapi.model.move.Move;
@@ -13,6 +16,7 @@ import io.clusterapi.model.move.MoveParticipant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /** A service behind the gateway of a management plane. */
 record RemoteService(ApiClient api, Owner service, Patience patience) implements MoveParticipant {
@@ -74,10 +78,30 @@ record RemoteService(ApiClient api, Owner service, Patience patience) implements
 
   @Override
   public BackupParticipant backups() {
-    return new RemoteBackups(this);
+    return new RemoteBackups(
+        new RemoteBackups.Transport() {
+          @Override
+          public Optional<JsonNode> take(String step, Map<String, Object> arguments) {
+            try {
+              return Optional.of(RemoteService.this.take(step, arguments));
+            } catch (ApiFailure failure) {
+              if (failure.code() != 404) {
+                throw failure;
+              }
+              return Optional.empty();
+            }
+          }
+
+          @Override
+          public RuntimeException tooOld() {
+            return new Failure(
+                "%s at %s knows no backups.".formatted(service.service(), api.server()),
+                "Upgrade it with clusterctl upgrade apply.");
+          }
+        });
   }
 
-  JsonNode take(String step, Map<String, Object> arguments) {
+  private JsonNode take(String step, Map<String, Object> arguments) {
     String path =
         "%s/%s/%s".formatted(MoveParticipant.PATH, service.name().toLowerCase(Locale.ROOT), step);
     String subject =

@@ -69,7 +69,13 @@ final class FakeBackups implements BackupParticipant {
   }
 
   @Override
-  public List<MoveEntry> listAt(String moment, String namespace) {
+  public List<ClusterSize> clustersAt(String moment, String namespace) {
+    // As release 0.6.
+    return List.of();
+  }
+
+  @Override
+  public List<MoveEntry> listAt(String moment, String namespace, List<String> clusters) {
     return items.stream()
         .map(MoveItem::entry)
         .filter(entry -> entry.namespace().equals(namespace))

@@ -1,5 +1,7 @@
 package io.clusterapi.clusterctl.command.move;
 
+import static io.clusterapi.model.archive.ArchiveCipher.SHORTEST_PASSPHRASE;
+
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.InputText;
 import io.clusterapi.clusterctl.command.options.Seconds;
@@ -13,7 +15,6 @@ import picocli.CommandLine.Spec;
 /** Options of the commands that copy what the services store: move, backup and restore. */
 final class ArchiveOptions {
   private static final String PASSPHRASE = "CLUSTERCTL_PASSPHRASE";
-  private static final int SHORTEST_PASSPHRASE = 12;
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;

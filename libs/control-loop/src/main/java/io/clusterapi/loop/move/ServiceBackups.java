@@ -105,8 +105,13 @@ class ServiceBackups implements BackupParticipant {
   }
 
   @Override
-  public List<MoveEntry> listAt(String moment, String namespace) {
-    return read(inventory.at(moment).list(namespace));
+  public List<ClusterSize> clustersAt(String moment, String namespace) {
+    return read(inventory.at(moment).clusters(namespace));
+  }
+
+  @Override
+  public List<MoveEntry> listAt(String moment, String namespace, List<String> clusters) {
+    return read(inventory.at(moment).list(namespace, clusters));
   }
 
   @Override

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.clusterapi.loop.persistence.seal.SecretSeal;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.move.BackupParticipant;
 import io.clusterapi.model.move.DeletedObject;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MoveItem;
@@ -37,6 +38,18 @@ public class Inventory {
       union all select 'OPERATION', '', type, cluster, id, owner_uid, octet_length(request), null
         from operation where namespace = $1
       order by cluster, type, kind, name
+      """;
+
+  private static final String LIST_CLUSTERS =
+      LIST.replace("namespace = $1", "namespace = $1 and cluster = any($4)");
+
+  private static final String CLUSTERS =
+      """
+      select cluster, count(*)::int from (
+          select cluster from resource where namespace = $1
+          union all select cluster from view where namespace = $1 and topic <> all($2)
+          union all select cluster from operation where namespace = $1) as entry
+        group by cluster order by cluster
       """;
 
   private static final String READ =
@@ -136,11 +149,25 @@ public class Inventory {
         row -> row.getString(0));
   }
 
-  public Uni<List<MoveEntry>> list(String namespace) {
-
+  public Uni<List<BackupParticipant.ClusterSize>> clusters(String namespace) {
     return query(
-        LIST,
-        Tuple.of(namespace, receivedTopics(), MoveEntry.BLOCK_MOVE),
+        CLUSTERS,
+        Tuple.of(namespace, receivedTopics()),
+        row -> new BackupParticipant.ClusterSize(row.getString(0), row.getInteger(1)));
+  }
+
+  public Uni<List<MoveEntry>> list(String namespace) {
+    return list(namespace, List.of());
+  }
+
+  /**
+   * @param clusters empty for all
+   */
+  public Uni<List<MoveEntry>> list(String namespace, List<String> clusters) {
+    Tuple values = Tuple.of(namespace, receivedTopics(), MoveEntry.BLOCK_MOVE);
+    return query(
+        clusters.isEmpty() ? LIST : LIST_CLUSTERS,
+        clusters.isEmpty() ? values : values.addArrayOfString(clusters.toArray(String[]::new)),
         row ->
             new MoveEntry(
                 definition.owner(),

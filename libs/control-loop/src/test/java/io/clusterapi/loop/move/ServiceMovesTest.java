@@ -142,7 +142,11 @@ class ServiceMovesTest {
     store.delete(find("early"), Propagation.BACKGROUND, List.of()).await().atMost(PATIENCE);
     String later = backups.openMoment();
 
-    assertThat(backups.readAt(moment, backups.listAt(moment, namespace)))
+    assertThat(backups.clustersAt(moment, namespace))
+        .isNotEmpty()
+        .allSatisfy(size -> assertThat(backups.listAt(moment, namespace, List.of(size.cluster()))).hasSize(size.entries()));
+    assertThat(backups.listAt(moment, namespace, List.of("no-such-cluster"))).isEmpty();
+    assertThat(backups.readAt(moment, backups.listAt(moment, namespace, List.of())))
         .extracting(item -> item.entry().name())
         .containsExactly("early");
     assertThat(backups.deletedAt(moment))
@@ -153,7 +157,7 @@ class ServiceMovesTest {
     backups.closeMoment(moment);
     backups.closeMoment(later);
     assertThatThrownBy(() -> backups.keepMoment(moment)).isInstanceOf(MoveRefused.class);
-    assertThatThrownBy(() -> backups.listAt("it's none", namespace))
+    assertThatThrownBy(() -> backups.listAt("it's none", namespace, List.of()))
         .hasMessageContaining("does not have the backup's snapshot");
   }
 

@@ -22,6 +22,7 @@ import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 /** Serves the steps of a move to the gateway: {@code POST PATH/step} with the arguments by name. */
@@ -83,6 +84,7 @@ public final class MoveApi {
       List<MoveEntry> entries,
       List<MoveItem> items,
       List<String> namespaces,
+      List<String> clusters,
       List<DeletedObject> deleted,
       ClusterName cluster,
       boolean asksCloud,
@@ -120,7 +122,8 @@ public final class MoveApi {
       case "keepmoment" -> done(() -> backups.keepMoment(id.get()));
       case "closemoment" -> done(() -> backups.closeMoment(id.get()));
       case "namespacesat" -> backups.namespacesAt(id.get());
-      case "listat" -> backups.listAt(id.get(), required(given.namespace(), "namespace"));
+      case "clustersat" -> backups.clustersAt(id.get(), required(given.namespace(), "namespace"));
+      case "listat" -> backups.listAt(id.get(), required(given.namespace(), "namespace"), Objects.requireNonNullElse(given.clusters(), List.of()));
       case "readat" -> backups.readAt(id.get(), required(given.entries(), "entries"));
       case "deletedat" -> backups.deletedAt(id.get());
       case "uncollectedat" -> backups.uncollectedAt(id.get(), required(given.deleted(), "deleted"));

@@ -20,7 +20,18 @@ public interface BackupParticipant {
   /** The namespaces in which something was stored. Fails if a move was open. */
   List<String> namespacesAt(String moment);
 
-  List<MoveEntry> listAt(String moment, String namespace);
+  /**
+   * @param cluster empty for the entries that belong to no cluster
+   */
+  record ClusterSize(String cluster, int entries) {}
+
+  /** The clusters of a namespace, for listing it in batches. Release 0.6 and older name none. */
+  List<ClusterSize> clustersAt(String moment, String namespace);
+
+  /**
+   * @param clusters empty for all. Release 0.6 and older always list all.
+   */
+  List<MoveEntry> listAt(String moment, String namespace, List<String> clusters);
 
   List<MoveItem> readAt(String moment, List<MoveEntry> entries);
 

@@ -51,6 +51,10 @@ public record MoveEntry(
     return kind + " " + (namespace.isEmpty() ? name : namespace + "/" + name);
   }
 
+  public boolean isObject(String ofKind) {
+    return type == Type.OBJECT && kind.equals(ofKind);
+  }
+
   public MoveEntry asArrived() {
     return new MoveEntry(
         service, type, topic, kind, namespace, cluster, name, uid, bytes, blocks, true);

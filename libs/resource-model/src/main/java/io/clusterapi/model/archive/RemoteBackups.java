@@ -1,8 +1,6 @@
-package io.clusterapi.clusterctl.move;
+package io.clusterapi.model.archive;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.clusterapi.clusterctl.ApiFailure;
-import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.move.BackupParticipant;
 import io.clusterapi.model.move.CloudAccount;
@@ -18,8 +16,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The steps of backups in a service behind the gateway. */
-record RemoteBackups(RemoteService remote) implements BackupParticipant {
+/** The steps of backups in a service of another process. */
+public record RemoteBackups(Transport transport) implements BackupParticipant {
+  /** Sends steps to one service. */
+  public interface Transport {
+    /** The step's result; empty if the service is too old to know the step. */
+    Optional<JsonNode> take(String step, Map<String, Object> arguments);
+
+    /** The failure for a service that lacks a required step. */
+    RuntimeException tooOld();
+  }
+
   @Override
   public String openMoment() {
     return take("openmoment", Map.of()).asText();
@@ -41,8 +48,16 @@ record RemoteBackups(RemoteService remote) implements BackupParticipant {
   }
 
   @Override
-  public List<MoveEntry> listAt(String moment, String namespace) {
-    return list("listat", Map.of("id", moment, "namespace", namespace), MoveEntry[].class);
+  public List<ClusterSize> clustersAt(String moment, String namespace) {
+    return transport
+        .take("clustersat", Map.of("id", moment, "namespace", namespace))
+        .map(sizes -> List.of(Mapper.value(sizes, ClusterSize[].class)))
+        .orElse(List.of());
+  }
+
+  @Override
+  public List<MoveEntry> listAt(String moment, String namespace, List<String> clusters) {
+    return list("listat", Map.of("id", moment, "namespace", namespace, "clusters", clusters), MoveEntry[].class);
   }
 
   @Override
@@ -122,15 +137,6 @@ record RemoteBackups(RemoteService remote) implements BackupParticipant {
   }
 
   private JsonNode take(String step, Map<String, Object> arguments) {
-    try {
-      return remote.take(step, arguments);
-    } catch (ApiFailure failure) {
-      throw failure.code() == 404
-          ? new Failure(
-              "%s at %s knows no backups."
-                  .formatted(remote.service().service(), remote.api().server()),
-              "Upgrade it with clusterctl upgrade apply.")
-          : failure;
-    }
+    return transport.take(step, arguments).orElseThrow(transport::tooOld);
   }
 }

@@ -1,4 +1,4 @@
-package io.clusterapi.clusterctl.move;
+package io.clusterapi.model.archive;
 
 import io.clusterapi.model.move.MoveEntry;
 import java.util.ArrayList;
@@ -7,18 +7,18 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Splits entries into requests, so that neither side has a whole namespace in memory. */
-final class Pages {
+public final class Pages {
   private static final int MOST_BYTES = 512 * 1024;
   private static final int MOST_ENTRIES = 200;
 
   private Pages() {}
 
   /** Each page is of one service. Clusters come first, since they own objects of other services. */
-  static List<List<MoveEntry>> of(Collection<MoveEntry> entries) {
+  public static List<List<MoveEntry>> of(Collection<MoveEntry> entries) {
     return of(entries, MOST_ENTRIES);
   }
 
-  static List<List<MoveEntry>> of(Collection<MoveEntry> entries, int most) {
+  public static List<List<MoveEntry>> of(Collection<MoveEntry> entries, int most) {
     List<List<MoveEntry>> pages = new ArrayList<>();
     List<MoveEntry> page = List.of();
     int bytes = 0;

@@ -1,24 +1,28 @@
-package io.clusterapi.clusterctl.move;
+package io.clusterapi.model.archive;
 
-import java.nio.ByteBuffer;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import javax.crypto.Cipher;
+import javax.crypto.CipherOutputStream;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /** Encrypts the parts of an archive: AES-256-GCM, with a key derived from the passphrase. */
-final class ArchiveCipher {
+public final class ArchiveCipher {
+  public static final int SHORTEST_PASSPHRASE = 12;
+
   private static final int ITERATIONS = 600_000;
   private static final int NONCE = 12;
   private static final SecureRandom RANDOM = new SecureRandom();
 
   private final SecretKeySpec key;
 
-  ArchiveCipher(String passphrase, byte[] salt) throws GeneralSecurityException {
+  public ArchiveCipher(String passphrase, byte[] salt) throws GeneralSecurityException {
     PBEKeySpec derivation = new PBEKeySpec(passphrase.toCharArray(), salt, ITERATIONS, 256);
     key =
         new SecretKeySpec(
@@ -34,14 +38,17 @@ final class ArchiveCipher {
     return bytes;
   }
 
-  /** The part's name is authenticated too, so that nobody can swap two. */
-  byte[] encrypt(String part, byte[] plain) throws GeneralSecurityException {
+  /**
+   * A stream that encrypts one part. Closing it ends the part, and leaves {@code out} open. The
+   * part's name is authenticated too, so that nobody can swap two.
+   */
+  OutputStream encrypt(String part, OutputStream out) throws IOException, GeneralSecurityException {
     byte[] nonce = random(NONCE);
-    byte[] body = cipher(Cipher.ENCRYPT_MODE, part, nonce).doFinal(plain);
-    return ByteBuffer.allocate(NONCE + body.length).put(nonce).put(body).array();
+    out.write(nonce);
+    return new CipherOutputStream(new UnclosedStream(out), cipher(Cipher.ENCRYPT_MODE, part, nonce));
   }
 
-  byte[] decrypt(String part, byte[] sealed) throws GeneralSecurityException {
+  public byte[] decrypt(String part, byte[] sealed) throws GeneralSecurityException {
     if (sealed.length < NONCE + 16) {
       throw new GeneralSecurityException(part + " is cut short");
     }

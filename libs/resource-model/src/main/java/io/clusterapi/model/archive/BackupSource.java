@@ -1,0 +1,35 @@
+package io.clusterapi.model.archive;
+
+import io.clusterapi.model.Kind;
+import io.clusterapi.model.Kinds;
+import io.clusterapi.model.Owner;
+import io.clusterapi.model.move.BackupParticipant;
+import io.clusterapi.model.move.MoveItem;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * A management plane, as a backup reads it.
+ *
+ * @param services in the order in which they are read
+ * @param isMissing whether a provider may have stored objects, but is not among the services
+ */
+public record BackupSource(
+    String version,
+    Map<Owner, String> identityNamespaces,
+    Map<Owner, BackupParticipant> services,
+    Predicate<Owner> isMissing) {
+
+  /** A provider that is switched off still has its tables, and would keep the cluster's machines. */
+  public static Optional<String> missingProvider(Predicate<Owner> isMissing, MoveItem cluster) {
+    String kind = cluster.content().at("/spec/infrastructureRef/kind").asText();
+    return Kinds.findByArgument(kind)
+        .map(Kind::owner)
+        .filter(isMissing)
+        .map(
+            owner ->
+                "%s has spec.infrastructureRef.kind %s.\nThe source does not run %s: start it there.\nA foreign provider's cluster cannot move."
+                    .formatted(cluster.entry().key(), kind, owner.service()));
+  }
+}
