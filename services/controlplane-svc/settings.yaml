@@ -11,3 +11,19 @@ controlplane-svc:
   capi.snapshots.call-timeout: Time for one call to S3, of at most 5 MiB.
   capi.pki.key-pool-size: RSA keys made ahead of time; a cluster needs five.
   capi.pki.management-directory: The directory `pki` of a local stack, whose [certificates](../guide/certificates.md#the-management-plane) controlplane-svc renews. `./capi` sets it.
+  capi.backup.directory: Turns on [scheduled backups](../guide/scheduled-backups.md) to this absolute path; all replicas need the same volume.
+  capi.backup.passphrase-file: File whose first line encrypts scheduled backups.
+  capi.backup.every: Time between two backups, from one minute to 31 days.
+  capi.backup.keep: The number of verified backups to keep, from 1 to 5000.
+  capi.backup.s3.bucket: Turns on scheduled backups to this bucket, which must exist.
+  capi.backup.s3.endpoint: URL of the bucket's server.
+  capi.backup.s3.prefix: Directory in the bucket, such as `planes/production`.
+  capi.backup.s3.region:
+    default: that of an Amazon endpoint, else `us-east-1`
+    meaning: Region for signatures.
+  capi.backup.s3.path-style: Puts the bucket into the URL's path, not into its host name.
+  capi.backup.s3.ca-file:
+    default: the CAs that Java trusts
+    meaning: PEM file with the server's CA.
+  capi.backup.s3.access-key-id-file: File with the access key's ID.
+  capi.backup.s3.secret-access-key-file: File with the secret access key.

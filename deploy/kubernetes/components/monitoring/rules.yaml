@@ -245,6 +245,22 @@ spec:
         summary: "The last snapshot of the cluster {{ $labels.cluster_namespace }}/{{ $labels.cluster_name }} is overdue or has failed."
         description: "See its EtcdSnapshots."
         runbook: "docs/guide/runbooks.md#capisnapshotsfail"
+    - alert: CapiPlaneBackupOld
+      expr: max(capi_plane_backup_age_seconds) > 2 * max(capi_plane_backup_interval_seconds)
+      for: 15m
+      labels: {severity: critical}
+      annotations:
+        summary: "The last good backup of the management plane is {{ $value | humanizeDuration }} old."
+        description: "See clusterctl get safety."
+        runbook: "docs/guide/runbooks.md#capiplanebackupold"
+    - alert: CapiPlaneBackupFails
+      expr: max(capi_plane_backup_failed) > 0
+      for: 30m
+      labels: {severity: warning}
+      annotations:
+        summary: "Scheduled backups of the management plane fail."
+        description: "See clusterctl get safety."
+        runbook: "docs/guide/runbooks.md#capiplanebackupfails"
     - alert: CapiRolloutStalled
       expr: max by (policy_namespace, policy_name) (capi_rollout_stalled) > 0
       for: 15m

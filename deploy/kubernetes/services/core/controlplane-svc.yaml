@@ -31,6 +31,9 @@ spec:
         image: clusterapi/capi-controlplane-svc:0.7.0
         volumeMounts:
         - {name: host, mountPath: /etc/capi/host, readOnly: true}
+        - {name: backup, mountPath: /etc/capi/backup, readOnly: true}
       volumes:
+      # The passphrase and the access key of scheduled backups: see docs/guide/scheduled-backups.md.
+      - {name: backup, secret: {secretName: capi-backup, optional: true}}
       # By this authority the service knows its own cluster, which it must not restore.
       - {name: host, configMap: {name: kube-root-ca.crt, optional: true}}

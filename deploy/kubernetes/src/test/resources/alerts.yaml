@@ -266,6 +266,19 @@ CapiSnapshotsFail:
     capi_etcd_snapshot_failed{cluster_name="healed"}: 1x10 0+0x24
   fires: {10m: [], 31m: [{cluster_name: late}, {cluster_name: failed}]}
 
+CapiPlaneBackupOld:
+- case: two backups are missed, and then one succeeds
+  series:
+    capi_plane_backup_age_seconds: 0+60x45 0+60x5
+    capi_plane_backup_interval_seconds: 600x51
+  fires: {20m: [], 37m: [{}], 48m: []}
+
+CapiPlaneBackupFails:
+- case: a short failure, and a lasting one
+  series:
+    capi_plane_backup_failed: 1x10 0+0x4 1x35
+  fires: {10m: [], 40m: [], 47m: [{}]}
+
 CapiRolloutStalled:
 - case: it lasts, and then ends
   series:

@@ -172,6 +172,10 @@ io.clusterapi:
                                checks: {additionalProperties: {properties: {verdict: string, text: string, object: string, time: time}}}}}]
       safeguards: [{properties: {kind: string, namespace: string, name: string, finding: SafetyFinding}}]
       unread: [{properties: {kind: string, namespace: string, message: string}}]
+      planeBackup: {properties: {verdict: string, message: string, takenAt: time, ageSeconds: integer, location: string}}
+  BackupStatus:
+    description: The management plane's scheduled backups. The phase is Disabled, Unread, Empty or Active.
+    properties: {phase: string, intervalSeconds: integer, takenAt: time, location: string, problem: string}
   SafetyFinding: {properties: {verdict: string, reason: string, message: string, next: string}}
 
   FeatureLevelRequest: {description: "Without a level, nothing changes.", properties: {level: integer, force: boolean}}

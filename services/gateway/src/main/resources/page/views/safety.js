@@ -35,6 +35,10 @@ const safeguardLine = ({ kind, namespace, name, finding }, now) => html`<li data
 const unreadLine = ({ kind, namespace, message }) => html`<li data-unread=${kind}>
   <span><b>${kind}</b> <small>${namespace}</small></span>${verdictBadge("Unknown")}<span>${capitalized(message)}</span></li>`;
 
+const backupLine = ({ verdict, message, location }) => html`<li data-backup=${verdict}>
+  <span><b>Backup</b></span>${verdict === "Safe" && !location ? badge({ tone: "idle", title: "None" }) : verdictBadge(verdict)}
+  <span>${message} ${location ? html`<code>${location}</code>` : nothing}</span></li>`;
+
 const others = (items) => (items.length > MOST_ROWS ? html`<p class="muted">Search to see the other ${(items.length - MOST_ROWS).toLocaleString("en")}.</p>` : nothing);
 
 const card = (title, items, line) => items.length === 0 ? nothing : html`<section class="card holds" aria-label=${title}><h2>${title}</h2>
@@ -94,6 +98,7 @@ export class SafetyScreen {
       ${clusters.length === 0 ? nothing : html`<section class="card" aria-label="Clusters">
         <div class="cells head" aria-hidden="true">${["Cluster", "Verdict", ...Object.values(COLUMNS)].map((title) => html`<span>${title}</span>`)}</div>
         <ul class="judged">${clusters.slice(0, MOST_ROWS).map((cluster) => clusterRow(cluster, now))}</ul></section>${others(clusters)}`}
-      ${card("Safeguards that guard nothing", safeguards, (safeguard) => safeguardLine(safeguard, now))}`;
+      ${card("Safeguards that guard nothing", safeguards, (safeguard) => safeguardLine(safeguard, now))}
+      ${card("Management plane", report.planeBackup ? [report.planeBackup] : [], backupLine)}`;
   }
 }

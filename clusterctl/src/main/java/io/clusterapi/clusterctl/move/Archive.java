@@ -72,7 +72,9 @@ final class Archive implements Store {
   static Archive openFile(Path file, String passphrase) {
     try (ZipFile zip = new ZipFile(file.toFile())) {
       ArchiveCipher cipher = new ArchiveCipher(passphrase, bytes(zip, SALT));
-      ArchiveIndex<MovePlan> index = Mapper.json().readValue(cipher.decrypt(INDEX, bytes(zip, INDEX)), new TypeReference<>() {});
+      ArchiveIndex<MovePlan> index =
+          Mapper.json()
+              .readValue(cipher.decrypt(INDEX, bytes(zip, INDEX)), new TypeReference<>() {});
       return new Archive(file, cipher, index).verified();
     } catch (GeneralSecurityException e) {
       throw new Failure(
@@ -85,8 +87,12 @@ final class Archive implements Store {
 
   /** Writes an archive to the disk and reads it back. The file appears whole or not at all. */
   static void write(Path directory, String passphrase, String id, Store source, MovePlan plan) {
-    ArchiveIndex<MovePlan> index = new ArchiveIndex<>(id, source.version(), source.identityNamespaces(), plan, null);
-    writeFile(file(directory), passphrase, (writer, out) -> writer.write(out, index, List.of(plan.all()), source::read));
+    ArchiveIndex<MovePlan> index =
+        new ArchiveIndex<>(id, source.version(), source.identityNamespaces(), plan, null);
+    writeFile(
+        file(directory),
+        passphrase,
+        (writer, out) -> writer.write(out, index, List.of(plan.all()), source::read));
   }
 
   static void writeFile(Path file, String passphrase, Content content) {

@@ -23,12 +23,15 @@ public final class PlaneBackup {
     }
     Map<Owner, BackupParticipant> services = new LinkedHashMap<>();
     plane.owners().forEach(owner -> services.put(owner, plane.backups(owner)));
-    BackupSource source = new BackupSource(plane.version(), plane.identityNamespaces(), services, owner -> !plane.runs(owner));
+    BackupSource source =
+        new BackupSource(
+            plane.version(), plane.identityNamespaces(), services, owner -> !plane.runs(owner));
     try (BackupSession session = new BackupSession(source)) {
       BackupSession.Contents contents = session.list(Long.MAX_VALUE);
       Refusal.ifAny(contents.problems());
       Archive.writeFile(file, passphrase, (writer, out) -> session.write(writer, out, now));
-      return "Wrote %s to %s.".formatted(MovePlan.amount(contents.clusters(), contents.objects()), file);
+      return "Wrote %s to %s."
+          .formatted(MovePlan.amount(contents.clusters(), contents.objects()), file);
     } catch (Refusal refusal) {
       throw refusal.reworded("The backup cannot be taken:", "No file was written.");
     }

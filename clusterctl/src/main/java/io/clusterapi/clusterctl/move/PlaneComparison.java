@@ -152,9 +152,7 @@ final class PlaneComparison {
             .collect(Collectors.toSet());
     List<MoveEntry> machines =
         entries.stream()
-            .filter(
-                entry ->
-                    entry.isObject("Machine") && checked.contains(clusterOf(entry)))
+            .filter(entry -> entry.isObject("Machine") && checked.contains(clusterOf(entry)))
             .toList();
     for (List<MoveEntry> page : Pages.of(machines)) {
       for (MoveItem machine : plane.read(page)) {

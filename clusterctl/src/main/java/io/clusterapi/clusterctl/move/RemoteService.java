@@ -2,8 +2,8 @@ package io.clusterapi.clusterctl.move;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.clusterctl.ApiClient;
+import io.clusterapi.clusterctl.ApiFailure;
 import io.clusterapi.clusterctl.Failure;
-import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.archive.RemoteBackups;

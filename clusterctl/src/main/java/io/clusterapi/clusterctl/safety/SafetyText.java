@@ -1,6 +1,7 @@
 package io.clusterapi.clusterctl.safety;
 
 import io.clusterapi.clusterctl.TextTable;
+import io.clusterapi.model.safety.BackupSafety;
 import io.clusterapi.model.safety.SafetyReport;
 import io.clusterapi.model.safety.SafetyReport.Check;
 import io.clusterapi.model.safety.SafetyReport.Finding;
@@ -33,6 +34,7 @@ public final class SafetyText {
     text.addTable();
     text.addFindings(all ? Integer.MAX_VALUE : MOST_EXPLAINED);
     text.addSafeguards();
+    text.addPlaneBackup();
     text.addUnread();
     text.addWrapped(report.verdict() + ". ", report.summary(), "");
     return text.lines;
@@ -91,6 +93,18 @@ public final class SafetyText {
     for (SafetyReport.Idle idle : report.safeguards()) {
       lines.add(idle.kind() + " " + name(idle.namespace(), idle.name()));
       addFinding(idle.finding());
+      lines.add("");
+    }
+  }
+
+  private void addPlaneBackup() {
+    BackupSafety backup = report.planeBackup();
+    if (backup != null) {
+      lines.add("Management plane");
+      addWrapped(lead(backup.verdict()), backup.message(), INDENT);
+      if (backup.location() != null) {
+        lines.add(INDENT + backup.location());
+      }
       lines.add("");
     }
   }

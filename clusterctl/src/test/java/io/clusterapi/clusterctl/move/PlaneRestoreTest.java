@@ -15,6 +15,8 @@ import io.clusterapi.model.move.ClusterComparison;
 import io.clusterapi.model.move.ClusterName;
 import io.clusterapi.model.move.DeletedObject;
 import io.clusterapi.model.move.Difference;
+import io.clusterapi.model.move.MoveEntry;
+import io.clusterapi.model.move.MoveItem;
 import io.clusterapi.model.move.YoungerHost;
 import io.clusterapi.model.order.Orders;
 import java.io.IOException;
@@ -301,6 +303,23 @@ class PlaneRestoreTest {
     assertThat(target.items())
         .as("also after --force")
         .allMatch(one -> Orders.isHeld(one.content()));
+  }
+
+  @Test
+  void aBackupOfSeveralBatchesReturnsEachContentToItsObject() {
+    FakePlane large = new FakePlane("large", () -> {});
+    for (int i = 0; i < 1_100; i++) {
+      large.put("Secret", "team//s" + i, "{'data':" + i + "}");
+      large.put(i % 2 == 0 ? "Machine" : "AWSMachine", "team/web/m" + i, "{'spec':" + i + "}");
+    }
+    Path file = folder.resolve("large");
+    PlaneBackup.write(large.plane(), file, PASSPHRASE, Instant.EPOCH);
+
+    Archive archive = Archive.openFile(file, PASSPHRASE);
+    List<MoveEntry> entries = archive.plan().all();
+    assertThat(archive.read(entries).stream().map(MoveItem::entry).toList())
+        .hasSize(2_200)
+        .isEqualTo(entries);
   }
 
   @Test

@@ -27,6 +27,7 @@ class TypedClientsTest {
       OWN/featurelevels {}
       OWN/moves {}
       OWN/moves/cluster/held {}
+      OWN/backupstatus
       OWN/diagnostics
       OWN/namespaces/described/diagnostics/demo
       /apis/plans.cluster.x-k8s.io/v1alpha1/safetyreports {}

@@ -39,7 +39,7 @@ public final class SettingsInCode {
   /** The default is the next argument, or that of an {@code orElse} on the value that was read. */
   private static final Pattern PREFIXED =
       Pattern.compile(
-          "(?:PREFIX \\+ |properties, )\"([a-z][a-z.-]*)\""
+          "(?:PREFIX \\+ |properties, )\"([a-z][a-z0-9.-]*)\""
               + "(?:(?:, |(?:, \\w+\\.class)?\\)(?:\\.map\\([\\w:]+\\))?\\.orElse\\()"
               + VALUE
               + ")?");

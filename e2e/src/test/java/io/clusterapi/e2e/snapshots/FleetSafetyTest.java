@@ -76,6 +76,8 @@ class FleetSafetyTest {
         .atMost(Settings.patience())
         .until(() -> served().path("verdict").asText(), "Safe"::equals);
     assertThat(clusterctl(0, "get safety --strict -l tier=production")).contains("1 safe");
+    assertThat(clusterctl(4, "get safety --max-backup-age 1h")).contains("No backup is scheduled");
+    assertThat(served().at("/planeBackup/message").asText()).contains("No backup is scheduled");
     clusterctl(3, "get safety -l tier=staging");
     assertThat(clusterctl(4, "get safety --min-certificate-life 9000h")).contains("ends at");
 
@@ -130,6 +132,7 @@ class FleetSafetyTest {
 
     assertThat(report.path("verdict").asText()).isEqualTo("Unknown");
     assertThat(report.toString()).contains("forbidden").doesNotContain("shop", "production");
+    assertThat(report.has("planeBackup")).isFalse();
   }
 
   /** The report that the page gets. */

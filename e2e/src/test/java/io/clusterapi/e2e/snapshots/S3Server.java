@@ -129,6 +129,21 @@ public final class S3Server implements AutoCloseable {
         .formatted(namespace, name, USER, accessKey, encryptionKey, endpoint, BUCKET);
   }
 
+  /** The settings of scheduled backups to the bucket. It writes the access key into a directory. */
+  Map<String, String> backupSettings(Path directory) throws IOException {
+    return Map.of(
+        "capi.backup.s3.endpoint",
+        endpoint,
+        "capi.backup.s3.bucket",
+        BUCKET,
+        "capi.backup.s3.path-style",
+        "true",
+        "capi.backup.s3.access-key-id-file",
+        Files.writeString(directory.resolve("access-key-id"), USER + "\n").toString(),
+        "capi.backup.s3.secret-access-key-file",
+        Files.writeString(directory.resolve("secret-access-key"), accessKey).toString());
+  }
+
   public void download(String object, Path file) {
     call("GET", BUCKET + "/" + object, "", "--output", file.toString());
   }

@@ -100,6 +100,11 @@ public final class Stack implements AutoCloseable {
 
   /** Starts another management plane that works in the clouds of this one. The caller closes it. */
   public Stack secondPlane() {
+    return secondPlane(Map.of());
+  }
+
+  /** The same with further settings. */
+  public Stack secondPlane(Map<String, String> further) {
     String simulator = local.address(Component.SIMULATOR).toString();
     Map<String, String> settings = new HashMap<>(Settings.services());
     for (String key :
@@ -116,6 +121,7 @@ public final class Stack implements AutoCloseable {
         .ifPresent(mirrors -> settings.put("capi.addons.mirrors", mirrors));
     settings.put("capi.workload.dns-servers", local.options().simulatedDns());
     settings.put("capi.snapshots.folder", local.options().state().snapshots().toString());
+    settings.putAll(further);
     Path state = local.options().state().root().resolve("plane-" + ++planes);
     // Only a stack with a simulator gives its services simulated credentials.
     Stack second =

@@ -15,5 +15,10 @@ public interface InternalCall {
   /** The last segment of the path. */
   String name();
 
+  /** Whether only the leader knows the answer, so that active replicas forward the call too. */
+  default boolean needsLeader() {
+    return false;
+  }
+
   Uni<ObjectNode> answer(JsonNode request);
 }

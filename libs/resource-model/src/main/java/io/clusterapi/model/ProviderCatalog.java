@@ -4,9 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * The descriptors on the class path. A program has those of all providers when it depends on {@code
@@ -68,6 +71,25 @@ public final class ProviderCatalog {
   public static JsonNode machineSpec(JsonNode object) {
     return object.at(
         object.path("kind").asText().endsWith("Template") ? "/spec/template/spec" : "/spec");
+  }
+
+  /**
+   * The namespace in which each provider reads the Secrets of cluster-scoped identities.
+   *
+   * @param settings returns the value of a setting
+   */
+  public static Map<Owner, String> identityNamespaces(Function<String, Optional<String>> settings) {
+    Map<Owner, String> namespaces = new TreeMap<>();
+    for (ProviderDescriptor provider : ALL) {
+      if (provider.kinds().stream().anyMatch(provider::usesIdentityNamespace)) {
+        namespaces.put(
+            provider.owner(),
+            settings
+                .apply("capi." + provider.name() + ".identity-namespace")
+                .orElse(provider.namespace()));
+      }
+    }
+    return namespaces;
   }
 
   /** The descriptors that also implement another interface. */

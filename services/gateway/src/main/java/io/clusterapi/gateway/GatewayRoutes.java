@@ -15,6 +15,7 @@ import io.clusterapi.gateway.installation.InstallationReader;
 import io.clusterapi.gateway.messaging.AuditTrail;
 import io.clusterapi.gateway.namespace.KnownNamespaces;
 import io.clusterapi.gateway.page.PageRoutes;
+import io.clusterapi.gateway.plan.BackupStatusEndpoint;
 import io.clusterapi.gateway.plan.Checks;
 import io.clusterapi.gateway.plan.ClusterWaits;
 import io.clusterapi.gateway.plan.Plans;
@@ -146,7 +147,9 @@ public class GatewayRoutes {
         new Plans.Services(
             gateway::tryAsUser, connections.forwarding(), connections.client()::call);
     gateway.serve(new Plans(vertx, asUser));
-    gateway.serve(new SafetyReports(vertx, asUser, Clock.systemUTC()));
+    BackupStatusEndpoint backups = new BackupStatusEndpoint(authorization, asUser);
+    gateway.serve(backups);
+    gateway.serve(new SafetyReports(vertx, asUser, backups, Clock.systemUTC()));
     gateway.serve(new ClusterWaits(vertx, asUser));
     gateway.serve(new Checks(vertx, asUser, connections.client()::check));
     gateway.serve(

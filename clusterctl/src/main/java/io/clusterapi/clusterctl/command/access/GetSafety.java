@@ -1,18 +1,25 @@
 package io.clusterapi.clusterctl.command.access;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.clusterctl.ApiClient;
+import io.clusterapi.clusterctl.ApiFailure;
+import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.command.options.ExitCodes;
 import io.clusterapi.clusterctl.command.options.FleetOptions;
 import io.clusterapi.clusterctl.command.options.Terminal;
 import io.clusterapi.clusterctl.safety.ApiPages;
 import io.clusterapi.clusterctl.safety.SafetyText;
+import io.clusterapi.model.Mapper;
 import io.clusterapi.model.conversion.Durations;
+import io.clusterapi.model.safety.BackupStatus;
 import io.clusterapi.model.safety.SafetyLimits;
 import io.clusterapi.model.safety.SafetyReport;
 import io.clusterapi.model.safety.SafetySurvey;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -57,6 +64,14 @@ final class GetSafety implements Callable<Integer> {
       description = "A cluster with a certificate that ends sooner is unsafe. Default: 168h.")
   private Duration certificateLife = SafetyLimits.DEFAULT.certificateLife();
 
+  @Option(
+      names = "--max-backup-age",
+      paramLabel = "DURATION",
+      converter = Span.class,
+      description =
+          "A management plane without a newer scheduled backup is unsafe. Default: its backup does not affect the exit code.")
+  private Duration backupAge;
+
   @Option(names = "--strict", description = "Fails on warnings too.")
   private boolean strict;
 
@@ -87,13 +102,17 @@ final class GetSafety implements Callable<Integer> {
   public Integer call() {
     ApiClient api = options.management.connect(terminal);
     String namespace = options.namespace(api);
-    SafetyReport report =
+    SafetyReport clusters =
         SafetySurvey.run(
             new ApiPages(api),
             List.of(namespace),
             selector,
             new SafetyLimits(snapshotAge, certificateLife),
             terminal.clock().instant().truncatedTo(ChronoUnit.SECONDS));
+    SafetyReport report =
+        readBackup(api)
+            .map(status -> clusters.withBackup(status, Optional.ofNullable(backupAge)))
+            .orElse(clusters);
     options
         .render(report, SafetyText.of(report, namespace.isEmpty(), all))
         .forEach(terminal.out()::println);
@@ -103,5 +122,23 @@ final class GetSafety implements Callable<Integer> {
       case Warning -> strict ? WARNINGS : 0;
       case Safe -> 0;
     };
+  }
+
+  /** Empty for a user who may not see it and for an older plane, unless the user asked for it. */
+  private Optional<BackupStatus> readBackup(ApiClient api) {
+    String problem = "The management plane has no scheduled backups in its release. Upgrade it.";
+    try {
+      JsonNode status = api.read(BackupStatus.PATH, "read the status of backups");
+      if (status.has("phase")) {
+        return Optional.of(Mapper.value(status, BackupStatus.class));
+      }
+    } catch (Failure failure) {
+      problem = failure.getMessage();
+      if (!(failure instanceof ApiFailure rejection
+          && Set.of(403, 404).contains(rejection.code()))) {
+        return Optional.of(BackupStatus.unread(problem));
+      }
+    }
+    return backupAge == null ? Optional.empty() : Optional.of(BackupStatus.unread(problem));
   }
 }

@@ -26,6 +26,11 @@ final class InternalCalls {
     this.maxBody = MoveApi.limit(maxBody);
   }
 
+  boolean needsLeader(String path) {
+    return calls.stream()
+        .anyMatch(call -> call.needsLeader() && path.equals(InternalCall.PATH + call.name()));
+  }
+
   void handle(HttpServerRequest request) {
     if (!token.matches(request.getHeader("Authorization"))) {
       ResponseWriter.failure(

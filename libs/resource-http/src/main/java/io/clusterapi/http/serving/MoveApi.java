@@ -123,7 +123,11 @@ public final class MoveApi {
       case "closemoment" -> done(() -> backups.closeMoment(id.get()));
       case "namespacesat" -> backups.namespacesAt(id.get());
       case "clustersat" -> backups.clustersAt(id.get(), required(given.namespace(), "namespace"));
-      case "listat" -> backups.listAt(id.get(), required(given.namespace(), "namespace"), Objects.requireNonNullElse(given.clusters(), List.of()));
+      case "listat" ->
+          backups.listAt(
+              id.get(),
+              required(given.namespace(), "namespace"),
+              Objects.requireNonNullElse(given.clusters(), List.of()));
       case "readat" -> backups.readAt(id.get(), required(given.entries(), "entries"));
       case "deletedat" -> backups.deletedAt(id.get());
       case "uncollectedat" -> backups.uncollectedAt(id.get(), required(given.deleted(), "deleted"));

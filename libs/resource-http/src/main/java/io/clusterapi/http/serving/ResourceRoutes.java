@@ -162,6 +162,7 @@ public class ResourceRoutes {
         request ->
             !ownership.isServing()
                 || request.path().startsWith(MoveApi.PATH)
+                || calls.needsLeader(request.path())
                 || api.needsLeader(request);
     for (String path :
         new String[] {

@@ -45,7 +45,8 @@ public final class ArchiveCipher {
   OutputStream encrypt(String part, OutputStream out) throws IOException, GeneralSecurityException {
     byte[] nonce = random(NONCE);
     out.write(nonce);
-    return new CipherOutputStream(new UnclosedStream(out), cipher(Cipher.ENCRYPT_MODE, part, nonce));
+    return new CipherOutputStream(
+        new UnclosedStream(out), cipher(Cipher.ENCRYPT_MODE, part, nonce));
   }
 
   public byte[] decrypt(String part, byte[] sealed) throws GeneralSecurityException {

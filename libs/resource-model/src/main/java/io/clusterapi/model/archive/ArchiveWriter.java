@@ -26,7 +26,7 @@ import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Streams one archive: a ZIP with the salt, an index, and a numbered part for each entry. It holds
+ * Streams an archive: a ZIP with the salt, an index, and a numbered part for each entry. It holds
  * one page of contents at a time. No name of an object becomes a name of a file.
  */
 public final class ArchiveWriter {
@@ -61,9 +61,12 @@ public final class ArchiveWriter {
       Iterable<List<MoveEntry>> batches,
       Function<List<MoveEntry>, List<MoveItem>> source)
       throws IOException {
+    parts = 0;
     MessageDigest digest = sha256();
     try (ZipOutputStream zip =
-        new ZipOutputStream(new BufferedOutputStream(new DigestOutputStream(new UnclosedStream(out), digest), BUFFER))) {
+        new ZipOutputStream(
+            new BufferedOutputStream(
+                new DigestOutputStream(new UnclosedStream(out), digest), BUFFER))) {
       zip.setLevel(0);
       zip.putNextEntry(new ZipEntry(SALT));
       zip.write(salt);
@@ -75,7 +78,8 @@ public final class ArchiveWriter {
     checksum = HexFormat.of().formatHex(digest.digest());
   }
 
-  private void putAll(ZipOutputStream zip, List<MoveEntry> batch, Function<List<MoveEntry>, List<MoveItem>> source)
+  private void putAll(
+      ZipOutputStream zip, List<MoveEntry> batch, Function<List<MoveEntry>, List<MoveItem>> source)
       throws IOException {
     Map<String, String> unwritten = new HashMap<>();
     batch.forEach(entry -> unwritten.put(entry.key(), Integer.toString(parts++)));
@@ -99,8 +103,8 @@ public final class ArchiveWriter {
   }
 
   /**
-   * Checks the stored copy of what was written, and closes the stream. It decrypts and parses each
-   * entry. Only the checksum covers the index, since GCM would decrypt all of that in memory.
+   * Checks the stored copy of what was last written, and closes the stream. It decrypts and parses
+   * each entry. Only the checksum covers the index, since GCM would decrypt all of that in memory.
    *
    * @return the file's SHA-256
    */
@@ -111,12 +115,17 @@ public final class ArchiveWriter {
         ZipInputStream zip = new ZipInputStream(file)) {
       for (ZipEntry part = zip.getNextEntry(); part != null; part = zip.getNextEntry()) {
         if (!part.getName().equals(SALT) && !part.getName().equals(INDEX)) {
-          Mapper.json().readValue(cipher.decrypt(part.getName(), zip.readAllBytes()), MoveItem.class);
+          Mapper.json()
+              .readValue(cipher.decrypt(part.getName(), zip.readAllBytes()), MoveItem.class);
           found++;
         }
       }
       file.transferTo(OutputStream.nullOutputStream());
-    } catch (GeneralSecurityException | ZipException | EOFException | JsonProcessingException | IllegalArgumentException e) {
+    } catch (GeneralSecurityException
+        | ZipException
+        | EOFException
+        | JsonProcessingException
+        | IllegalArgumentException e) {
       // A parser's message may quote a secret.
       throw differs();
     }

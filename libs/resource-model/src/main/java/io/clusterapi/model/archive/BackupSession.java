@@ -48,7 +48,8 @@ public final class BackupSession implements AutoCloseable {
    * @param empty whether the plane has only Namespaces, like the target of a restore
    * @param problems the reasons why the backup would be incomplete
    */
-  public record Contents(long clusters, long objects, long entries, boolean empty, List<String> problems) {}
+  public record Contents(
+      long clusters, long objects, long entries, boolean empty, List<String> problems) {}
 
   /** Has the JSON of a move's plan, which a restore reads. */
   private record Plan(
@@ -75,9 +76,10 @@ public final class BackupSession implements AutoCloseable {
           }
           // An older process may have taken over, and listed the whole namespace.
           Set<String> wanted = Set.copyOf(batch);
-          add(service(owner).listAt(moment, namespace, batch).stream()
-              .filter(entry -> wanted.isEmpty() || wanted.contains(entry.cluster()))
-              .toList());
+          add(
+              service(owner).listAt(moment, namespace, batch).stream()
+                  .filter(entry -> wanted.isEmpty() || wanted.contains(entry.cluster()))
+                  .toList());
         }
       }
     }
@@ -122,7 +124,9 @@ public final class BackupSession implements AutoCloseable {
 
   private void add(List<MoveEntry> listed) {
     readAll(listed, "Cluster")
-        .forEach(cluster -> BackupSource.missingProvider(plane.isMissing(), cluster).ifPresent(problems::add));
+        .forEach(
+            cluster ->
+                BackupSource.missingProvider(plane.isMissing(), cluster).ifPresent(problems::add));
     readAll(listed, "Namespace")
         .forEach(
             item -> {
@@ -171,8 +175,7 @@ public final class BackupSession implements AutoCloseable {
         found.addAll(
             service(owner)
                 .uncollectedAt(
-                    moment,
-                    deleted.subList(from, Math.min(deleted.size(), from + AT_ONCE))));
+                    moment, deleted.subList(from, Math.min(deleted.size(), from + AT_ONCE))));
       }
       uncollected.put(owner, List.copyOf(found));
     }

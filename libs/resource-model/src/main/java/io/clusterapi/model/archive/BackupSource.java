@@ -21,7 +21,9 @@ public record BackupSource(
     Map<Owner, BackupParticipant> services,
     Predicate<Owner> isMissing) {
 
-  /** A provider that is switched off still has its tables, and would keep the cluster's machines. */
+  /**
+   * A provider that is switched off still has its tables, and would keep the cluster's machines.
+   */
   public static Optional<String> missingProvider(Predicate<Owner> isMissing, MoveItem cluster) {
     String kind = cluster.content().at("/spec/infrastructureRef/kind").asText();
     return Kinds.findByArgument(kind)

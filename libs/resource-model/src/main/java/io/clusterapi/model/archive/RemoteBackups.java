@@ -57,7 +57,10 @@ public record RemoteBackups(Transport transport) implements BackupParticipant {
 
   @Override
   public List<MoveEntry> listAt(String moment, String namespace, List<String> clusters) {
-    return list("listat", Map.of("id", moment, "namespace", namespace, "clusters", clusters), MoveEntry[].class);
+    return list(
+        "listat",
+        Map.of("id", moment, "namespace", namespace, "clusters", clusters),
+        MoveEntry[].class);
   }
 
   @Override

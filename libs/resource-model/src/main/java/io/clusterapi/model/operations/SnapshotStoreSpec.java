@@ -18,6 +18,10 @@ public class SnapshotStoreSpec {
   public Encryption encryption;
 
   public static class S3 {
+    public static final String REGION = "^[-A-Za-z0-9_]+$";
+    public static final String PREFIX =
+        "^[A-Za-z0-9][-A-Za-z0-9_.]*(/[A-Za-z0-9][-A-Za-z0-9_.]*)*$";
+
     @JsonPropertyDescription("URL of the server, such as https://s3.eu-west-1.amazonaws.com.")
     @Required
     @Size(min = 1, max = 512)
@@ -26,7 +30,7 @@ public class SnapshotStoreSpec {
     @JsonPropertyDescription(
         "Region for signatures. Default: that in the name of an endpoint of Amazon, else us-east-1.")
     @Size(min = 1, max = 63)
-    @Pattern("^[-A-Za-z0-9_]+$")
+    @Pattern(REGION)
     public String region;
 
     @JsonPropertyDescription("Name of the bucket, which must exist.")
@@ -36,7 +40,7 @@ public class SnapshotStoreSpec {
 
     @JsonPropertyDescription("Folder in the bucket, such as backups/etcd. Default none.")
     @Size(min = 1, max = 253)
-    @Pattern("^[A-Za-z0-9][-A-Za-z0-9_.]*(/[A-Za-z0-9][-A-Za-z0-9_.]*)*$")
+    @Pattern(PREFIX)
     public String prefix;
 
     @JsonPropertyDescription(

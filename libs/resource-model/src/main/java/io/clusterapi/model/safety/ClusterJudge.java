@@ -411,7 +411,7 @@ final class ClusterJudge {
   }
 
   /** A span in one unit, rounded down. */
-  private static String formatSpan(Duration span) {
+  static String formatSpan(Duration span) {
     if (span.toHours() >= 48) {
       return span.toDays() + "d";
     }

@@ -1,9 +1,12 @@
 package io.clusterapi.model.safety;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The answer to "is my fleet safe?". clusterctl and the page show it, and scripts read its JSON.
@@ -12,6 +15,7 @@ import java.util.Map;
  * @param clusters the worst first
  * @param safeguards those that guard nothing, the worst first
  * @param unread the lists that could not be read
+ * @param planeBackup null if the reader may not see it
  */
 public record SafetyReport(
     Verdict verdict,
@@ -19,7 +23,36 @@ public record SafetyReport(
     Instant checkedAt,
     List<Row> clusters,
     List<Idle> safeguards,
-    List<Unread> unread) {
+    List<Unread> unread,
+    BackupSafety planeBackup) {
+
+  public SafetyReport(
+      Verdict verdict,
+      String summary,
+      Instant checkedAt,
+      List<Row> clusters,
+      List<Idle> safeguards,
+      List<Unread> unread) {
+    this(verdict, summary, checkedAt, clusters, safeguards, unread, null);
+  }
+
+  /**
+   * Adds the management plane's backup. It counts for the verdict only with a limit, since scripts
+   * rely on a verdict about their clusters.
+   */
+  public SafetyReport withBackup(BackupStatus status, Optional<Duration> limit) {
+    BackupSafety backup = BackupSafety.judge(status, limit, checkedAt);
+    return new SafetyReport(
+        limit.isPresent() ? Verdict.worst(Stream.of(verdict, backup.verdict())) : verdict,
+        backup.verdict() == Verdict.Safe
+            ? summary
+            : summary + " Look at the management plane's backup.",
+        checkedAt,
+        clusters,
+        safeguards,
+        unread,
+        backup);
+  }
 
   /** What is checked of each cluster. The names are the keys of the JSON. */
   public enum Check {

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Named objects of any size. Only {@link SnapshotArchive} chooses the names. The messages of
- * failures are fit for tenants: they quote no server's text and no path of this host.
+ * Named objects of any size. Callers choose safe names. The messages of failures are fit for
+ * tenants: they quote no server's text and no path of this host.
  */
 public interface ObjectStore extends AutoCloseable {
   /** Writes an object's bytes. It may close the stream. */

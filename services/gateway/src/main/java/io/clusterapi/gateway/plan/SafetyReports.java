@@ -12,7 +12,9 @@ import io.clusterapi.http.protocol.Bodies;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.admission.Names;
+import io.clusterapi.model.safety.BackupStatus;
 import io.clusterapi.model.safety.SafetyLimits;
+import io.clusterapi.model.safety.SafetyReport;
 import io.clusterapi.model.safety.SafetySurvey;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -20,6 +22,7 @@ import java.time.Clock;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Serves the page what {@code clusterctl get safety} prints. Each list is read as the user. */
 public final class SafetyReports implements Endpoint {
@@ -29,10 +32,13 @@ public final class SafetyReports implements Endpoint {
       "the time ran out: choose one namespace, or run clusterctl get safety";
 
   private final Plans.Services services;
+  private final BackupStatusEndpoint backups;
   private final Clock clock;
   private final UserQueues queues;
 
-  public SafetyReports(Vertx vertx, Plans.Services services, Clock clock) {
+  public SafetyReports(
+      Vertx vertx, Plans.Services services, BackupStatusEndpoint backups, Clock clock) {
+    this.backups = backups;
     this.services = services;
     this.clock = clock;
     this.queues = new UserQueues(vertx, "reports", THREADS);
@@ -50,7 +56,11 @@ public final class SafetyReports implements Endpoint {
   @Override
   public Future<Answer> answer(User user, ApiPath path, byte[] body) {
     List<String> namespaces = readNamespaces(Bodies.json(body).path("namespaces"));
-    return queues.enqueue(user.name(), () -> survey(user, namespaces));
+    return backups
+        .read(user)
+        .map(Optional::of)
+        .otherwise(Optional.empty())
+        .compose(backup -> queues.enqueue(user.name(), () -> survey(user, namespaces, backup)));
   }
 
   private static List<String> readNamespaces(JsonNode given) {
@@ -68,17 +78,19 @@ public final class SafetyReports implements Endpoint {
     return given.valueStream().map(JsonNode::asText).distinct().toList();
   }
 
-  private Answer survey(User user, List<String> namespaces) {
+  private Answer survey(User user, List<String> namespaces, Optional<BackupStatus> backup) {
     UserView view = new UserView(services, user);
+    SafetyReport report =
+        SafetySurvey.run(
+            (kind, namespace, query) -> readPage(view, toCall(user, kind, namespace, query)),
+            namespaces,
+            "",
+            SafetyLimits.DEFAULT,
+            clock.instant().truncatedTo(ChronoUnit.SECONDS));
     return new Answer(
         200,
         Mapper.valueToTree(
-            SafetySurvey.run(
-                (kind, namespace, query) -> readPage(view, toCall(user, kind, namespace, query)),
-                namespaces,
-                "",
-                SafetyLimits.DEFAULT,
-                clock.instant().truncatedTo(ChronoUnit.SECONDS))));
+            backup.map(status -> report.withBackup(status, Optional.empty())).orElse(report)));
   }
 
   private static ApiCall toCall(User user, Kind kind, String namespace, Map<String, String> query) {

@@ -5,14 +5,12 @@ import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.ProviderCatalog;
-import io.clusterapi.model.ProviderDescriptor;
 import io.clusterapi.model.UsedSecrets;
 import io.clusterapi.model.runtime.ExtensionConfig;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
@@ -35,17 +33,8 @@ public record NamedSources(Map<Owner, String> identityNamespaces) {
 
   /** Reads {@code capi.PROVIDER.identity-namespace}, as each provider does. */
   public static NamedSources read(Config config) {
-    Map<Owner, String> namespaces = new TreeMap<>();
-    for (ProviderDescriptor provider : ProviderCatalog.all()) {
-      if (provider.kinds().stream().anyMatch(provider::usesIdentityNamespace)) {
-        namespaces.put(
-            provider.owner(),
-            config
-                .getOptionalValue("capi." + provider.name() + ".identity-namespace", String.class)
-                .orElse(provider.namespace()));
-      }
-    }
-    return new NamedSources(namespaces);
+    return new NamedSources(
+        ProviderCatalog.identityNamespaces(key -> config.getOptionalValue(key, String.class)));
   }
 
   /** The Secrets that a cluster uses if its user supplies them. Otherwise they are generated. */

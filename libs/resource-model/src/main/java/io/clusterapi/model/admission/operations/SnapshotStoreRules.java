@@ -32,8 +32,7 @@ public final class SnapshotStoreRules implements Rules {
           "must be https:// or http:// and a host, without user, query or fragment");
     }
     String endpoint = Trees.text(spec, "s3.endpoint");
-    if (endpoint.matches("https?://([0-9.]+([:/].*)?|\\[.*)")
-        && !spec.at("/s3/pathStyle").asBoolean()) {
+    if (needsPathStyle(endpoint) && !spec.at("/s3/pathStyle").asBoolean()) {
       problems.required("spec.s3.pathStyle", "must be true for an endpoint with an IP address");
     }
     if (endpoint.startsWith("http:") && spec.path("s3").has("caBundle")) {
@@ -48,7 +47,12 @@ public final class SnapshotStoreRules implements Rules {
     }
   }
 
-  private static boolean isServer(String text) {
+  /** Whether an S3 endpoint has an IP address, to which no bucket name can be prefixed. */
+  public static boolean needsPathStyle(String endpoint) {
+    return endpoint.matches("https?://([0-9.]+([:/].*)?|\\[.*)");
+  }
+
+  public static boolean isServer(String text) {
     try {
       URI url = new URI(text);
       return text.matches("https?://[^@?#]+") && url.getHost() != null;

@@ -1,0 +1,42 @@
+package io.clusterapi.model.safety;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * The state of the management plane's scheduled backups.
+ *
+ * @param takenAt of the last good backup; null if none is known
+ * @param location its path or {@code s3://} URL; null if none is known
+ * @param problem why backups or their retention fail; null if they work
+ */
+public record BackupStatus(
+    Phase phase, long intervalSeconds, Instant takenAt, String location, String problem) {
+  public static final String API_VERSION = "clusterctl.cluster.x-k8s.io/v1alpha3";
+
+  /** The last segment of the gateway's path, and of its call to controlplane-svc. */
+  public static final String RESOURCE = "backupstatus";
+
+  public static final String PATH = "/apis/" + API_VERSION + "/" + RESOURCE;
+  public static final BackupStatus DISABLED = new BackupStatus(Phase.Disabled, 0, null, null, null);
+
+  /** The names are those of the JSON. */
+  public enum Phase {
+    Disabled,
+    /** The destination has not been read, so the last backup is unknown. */
+    Unread,
+    /** The plane has nothing to back up yet. */
+    Empty,
+    Active
+  }
+
+  public static BackupStatus unread(String problem) {
+    return new BackupStatus(Phase.Unread, 0, null, null, problem);
+  }
+
+  public Optional<Duration> age(Instant now) {
+    return Optional.ofNullable(takenAt)
+        .map(time -> time.isAfter(now) ? Duration.ZERO : Duration.between(time, now));
+  }
+}

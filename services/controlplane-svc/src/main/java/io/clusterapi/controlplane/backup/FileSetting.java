@@ -1,0 +1,38 @@
+package io.clusterapi.controlplane.backup;
+
+import io.clusterapi.failure.PlainWords;
+import io.clusterapi.model.manifest.ManifestInvalid;
+import io.clusterapi.model.manifest.ManifestText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * A setting that names a file. Each use reads it again, so it can be replaced without a restart.
+ */
+record FileSetting(String key, Path path) {
+  /** Decodes the file as clusterctl does, which must derive the same key from a passphrase. */
+  String text() {
+    try {
+      return ManifestText.decode(Files.readAllBytes(path));
+    } catch (IOException e) {
+      throw failure(
+          "cannot be read (%s). Create the file, and let controlplane-svc read it"
+              .formatted(PlainWords.of(e)));
+    } catch (ManifestInvalid e) {
+      throw failure("is not text. Write it in UTF-8");
+    }
+  }
+
+  String word() {
+    String word = text().strip();
+    if (!word.matches("[!-~]{1,256}")) {
+      throw failure("must contain exactly one word");
+    }
+    return word;
+  }
+
+  BackupFailure failure(String problem) {
+    return new BackupFailure("%s names %s, which %s".formatted(key, path, problem));
+  }
+}
