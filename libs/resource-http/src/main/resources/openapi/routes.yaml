@@ -10,6 +10,7 @@ routes:
 - {id: findWait, route: "POST /apis/clusterctl.cluster.x-k8s.io/v1alpha3/namespaces/{namespace}/waits", body: WaitRequest, answer: Wait}
 - {id: readOrSetFeatureLevel, route: POST /apis/clusterctl.cluster.x-k8s.io/v1alpha3/featurelevels, body: FeatureLevelRequest, answer: FeatureLevels}
 - {id: getBackupStatus, route: GET /apis/clusterctl.cluster.x-k8s.io/v1alpha3/backupstatus, answer: BackupStatus}
+- {id: readOrStartKafkaRecovery, route: POST /apis/clusterctl.cluster.x-k8s.io/v1alpha3/kafkarecoveries, body: KafkaRecoveryRequest, answer: KafkaRecovery}
 - {id: getPlaneDiagnostics, route: GET /apis/clusterctl.cluster.x-k8s.io/v1alpha3/diagnostics, answer: Diagnostics}
 - {id: getNamespaceDiagnostics, route: "GET /apis/clusterctl.cluster.x-k8s.io/v1alpha3/namespaces/{namespace}/diagnostics", answer: Diagnostics}
 - {id: getClusterDiagnostics, route: "GET /apis/clusterctl.cluster.x-k8s.io/v1alpha3/namespaces/{namespace}/diagnostics/{name}", answer: Diagnostics}

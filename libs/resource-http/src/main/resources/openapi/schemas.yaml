@@ -178,6 +178,11 @@ io.clusterapi:
     properties: {phase: string, intervalSeconds: integer, takenAt: time, location: string, problem: string}
   SafetyFinding: {properties: {verdict: string, reason: string, message: string, next: string}}
 
+  KafkaRecoveryRequest: {description: "Without start, nothing changes.", properties: {start: boolean}}
+  KafkaRecovery:
+    description: How far each service is with rebuilding Kafka from its database.
+    properties: {finished: boolean, services: {additionalProperties: {properties: {phase: string, round: integer}}}}
+
   FeatureLevelRequest: {description: "Without a level, nothing changes.", properties: {level: integer, force: boolean}}
   FeatureLevels:
     description: The feature level of the plane and of each service.

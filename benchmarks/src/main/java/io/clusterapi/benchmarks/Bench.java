@@ -71,6 +71,7 @@ public final class Bench implements Runnable {
         new BindingsBenchmark(),
         new FleetBenchmark(),
         new RestartBenchmark(Set.of()),
+        new RepublishBenchmark(),
         new ReplicasBenchmark(),
         new IdleBenchmark(),
         new CompareBenchmark(),

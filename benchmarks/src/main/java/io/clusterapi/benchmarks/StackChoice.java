@@ -75,6 +75,16 @@ final class StackChoice {
     return versions;
   }
 
+  /** Keeps the data of the stacks that are opened later in this directory. */
+  void useState(Path directory) {
+    state = directory;
+  }
+
+  /** Notes for the report that the services were started again with this heap. */
+  void noteHeap(int megabytes) {
+    usedHeap = megabytes;
+  }
+
   boolean keep() {
     return !noKeep;
   }

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.ToIntFunction;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -61,22 +62,25 @@ public final class TopicCreation {
   /** The same with an open connection. */
   public static int createMissing(Admin admin, int partitions, short replication, Duration timeout)
       throws TimeoutException, ExecutionException, InterruptedException {
+    return createMissing(admin, name -> partitions, replication, timeout);
+  }
+
+  /** The same with a number of partitions for each topic. */
+  public static int createMissing(
+      Admin admin, ToIntFunction<String> partitions, short replication, Duration timeout)
+      throws TimeoutException, ExecutionException, InterruptedException {
     int millis = (int) timeout.toMillis();
     Set<String> existing = admin.listTopics().names().get(millis, TimeUnit.MILLISECONDS);
-    Map<String, Map<String, String>> wanted = new LinkedHashMap<>();
-    for (Topic topic : Topics.ALL) {
-      wanted.put(topic.name(), settings(topic.kind()));
-      wanted.put(topic.deadLetters(), logSettings(LARGEST_DEAD_LETTER));
-    }
-    wanted.put(Topics.MANIFESTS.name(), logSettings(LARGEST_SUBMISSION));
-    wanted.put(Topics.MANIFESTS.deadLetters(), logSettings(LARGEST_DEAD_SUBMISSION));
-    wanted.put(Topics.SCHEMAS, settings(Topic.Kind.STATE));
+    Map<String, Map<String, String>> wanted = settingsByTopic();
     wanted.keySet().removeAll(existing);
     List<NewTopic> missing = new ArrayList<>();
     wanted.forEach(
         (name, settings) ->
             missing.add(
-                new NewTopic(name, name.equals(Topics.SCHEMAS) ? 1 : partitions, replication)
+                new NewTopic(
+                        name,
+                        name.equals(Topics.SCHEMAS) ? 1 : partitions.applyAsInt(name),
+                        replication)
                     .configs(settings)));
     int created = 0;
     for (var result : admin.createTopics(missing).values().entrySet()) {
@@ -93,6 +97,19 @@ public final class TopicCreation {
       }
     }
     return created;
+  }
+
+  /** All topics of the project, each with the settings that it is created with. */
+  public static Map<String, Map<String, String>> settingsByTopic() {
+    Map<String, Map<String, String>> wanted = new LinkedHashMap<>();
+    for (Topic topic : Topics.ALL) {
+      wanted.put(topic.name(), settings(topic.kind()));
+      wanted.put(topic.deadLetters(), logSettings(LARGEST_DEAD_LETTER));
+    }
+    wanted.put(Topics.MANIFESTS.name(), logSettings(LARGEST_SUBMISSION));
+    wanted.put(Topics.MANIFESTS.deadLetters(), logSettings(LARGEST_DEAD_SUBMISSION));
+    wanted.put(Topics.SCHEMAS, settings(Topic.Kind.STATE));
+    return wanted;
   }
 
   static Map<String, Object> connection(String servers, Duration timeout) {

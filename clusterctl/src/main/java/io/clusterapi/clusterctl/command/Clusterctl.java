@@ -20,6 +20,7 @@ import io.clusterapi.clusterctl.command.snapshot.Snapshot;
 import io.clusterapi.clusterctl.command.stack.Bootstrap;
 import io.clusterapi.clusterctl.command.stack.Config;
 import io.clusterapi.clusterctl.command.stack.Init;
+import io.clusterapi.clusterctl.command.stack.Republish;
 import io.clusterapi.clusterctl.command.stack.Setup;
 import io.clusterapi.clusterctl.command.stack.Version;
 import io.clusterapi.failure.PlainWords;
@@ -66,6 +67,7 @@ public final class Clusterctl implements Runnable {
                   Bootstrap.class,
                   Setup.class,
                   Config.class,
+                  Republish.class,
                   MoveCommand.class,
                   BackupCommand.class,
                   RestoreCommand.class)),

@@ -18,7 +18,7 @@ import java.util.Set;
  * A real Kafka broker (KRaft, broker and controller in one) in a JVM of its own.
  *
  * <p>The data folder is formatted when it is new and continued when it is not. The data survives a
- * kill. Kafka does not force each record to disk, so a power cut may lose the newest records.
+ * kill. A power cut may lose the records of the last two seconds.
  */
 public final class EmbeddedKafka extends EmbeddedServer {
   private static final Duration START = Duration.ofSeconds(90);
@@ -178,6 +178,10 @@ public final class EmbeddedKafka extends EmbeddedServer {
             Map.entry("inter.broker.listener.name", shared ? "CLIENTS" : "INTERNAL"),
             Map.entry("log.dirs", settings.folder().resolve("data").toString()),
             Map.entry("num.partitions", "3"),
+            Map.entry("create.topic.policy.class.name", KafkaProgram.MAIN),
+            // No replica has a copy. A flush of each record would delay every step of a cluster.
+            Map.entry("log.flush.interval.ms", "1000"),
+            Map.entry("log.flush.scheduler.interval.ms", "1000"),
             Map.entry("offsets.topic.replication.factor", "1"),
             Map.entry("offsets.topic.num.partitions", "3"),
             Map.entry("transaction.state.log.replication.factor", "1"),

@@ -42,6 +42,8 @@ public final class Plane implements Launcher {
   /** Long enough for the peers of an ended process to notice that it is gone. */
   private static final Duration START = Duration.ofMillis(100);
 
+  private static final Duration BROKER_RESTART = Duration.ofSeconds(1);
+
   private final Simulation simulation;
   private final Options options;
   private final Faults faults;
@@ -62,6 +64,7 @@ public final class Plane implements Launcher {
     this.log = new Log(simulation.scheduler());
     log.listen(record -> RecordNotes.note(record, simulation.account()));
     faults.crashBy(service -> processes.get(service).kill());
+    faults.loseBy(this::lose);
     List<Program> programs =
         Component.services().stream()
             .filter(service -> service != Component.BRIDGE)
@@ -88,6 +91,11 @@ public final class Plane implements Launcher {
   /** The latest process of a component. */
   public VirtualProcess process(Component component) {
     return processes.get(component.id());
+  }
+
+  /** A bean of a service's latest process. */
+  public <T> T bean(Component service, Class<T> type) {
+    return Service.of(process(service)).bean(type);
   }
 
   /** The number of objects that a service keeps in its memory. */
@@ -118,6 +126,9 @@ public final class Plane implements Launcher {
 
   private void begin(Component component, Map<String, String> settings) throws IOException {
     if (component == Component.KAFKA) {
+      if (!log.records().isEmpty()) {
+        LockSupport.parkNanos(BROKER_RESTART.toNanos());
+      }
       log.setUp(true);
       VirtualProcess.current().whenEnded(() -> log.setUp(false));
     } else if (component == Component.POSTGRES) {
@@ -141,6 +152,15 @@ public final class Plane implements Launcher {
           clusters.start(machines);
           return clusters;
         });
+  }
+
+  private void lose(Faults.Loss loss) {
+    process(Component.KAFKA).kill();
+    if (loss == Faults.Loss.TAIL) {
+      log.loseTail(faults.random("kafka", "loss"));
+    } else {
+      log.loseEverything();
+    }
   }
 
   private Program program(Component service) {

@@ -25,6 +25,7 @@ class TypedClientsTest {
       OWN/namespaces/described/waits {"cluster":"demo"}
       OWN/namespaces/described/checks {"objects":[{"apiVersion":"cluster.x-k8s.io/v1beta2","kind":"Cluster","metadata":{"name":"other"}}]}
       OWN/featurelevels {}
+      OWN/kafkarecoveries {}
       OWN/moves {}
       OWN/moves/cluster/held {}
       OWN/backupstatus

@@ -116,6 +116,31 @@ public final class FaultCluster {
     return this;
   }
 
+  /** Sets the Cluster's {@code spec.paused}. */
+  public FaultCluster setPaused(boolean paused) throws Exception {
+    ObjectNode patch = JsonNodeFactory.instance.objectNode();
+    patch.putObject("spec").put("paused", paused);
+    patch(TestCluster.CORE, "Cluster", name(), patch);
+    return this;
+  }
+
+  /** Waits until machine-svc has learned of the pause. */
+  public void awaitPaused() throws InterruptedException {
+    cluster.await(
+        "paused Machines",
+        () ->
+            cluster.machines().stream()
+                .allMatch(
+                    machine ->
+                        machine
+                            .at("/status/conditions")
+                            .valueStream()
+                            .anyMatch(
+                                one ->
+                                    one.path("type").asText().equals("Paused")
+                                        && one.path("status").asText().equals("True"))));
+  }
+
   private void replicas(String apiVersion, String kind, String name, int replicas)
       throws Exception {
     ObjectNode patch = JsonNodeFactory.instance.objectNode();

@@ -2,11 +2,13 @@ package io.clusterapi.e2e.scenario;
 
 import io.clusterapi.e2e.fault.FaultCluster;
 import io.clusterapi.e2e.fault.Recording;
+import io.clusterapi.e2e.fault.StoreInvariant;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.SimulatedRun;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.local.Component;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -52,35 +54,51 @@ class SeedsTest {
   private static void live(Recording run, String cloud) throws Exception {
     Random random = run.random("user");
     FaultCluster cluster = run.cluster(cloud, 1, 1);
+    List<String> losses = new ArrayList<>();
     // The second storm meets a cluster that runs.
     for (int round = 0; round < 2; round++) {
       try (Storm storm = new Storm(run, cloud, random)) {
+        String loss = storm.planLoss(random, 40);
         if (round == 0) {
           cluster.apply();
+          losses.add(loss + " in creation");
         }
         for (int changes = round + random.nextInt(2); changes > 0; changes--) {
           pause(random);
-          change(cluster, random);
+          losses.add(loss + " in " + change(cluster, random));
         }
         pause(random);
       }
       run.converge(CONVERGES_WITHIN, cluster);
+      StoreInvariant.await(run.stack());
     }
+    try (Storm storm = new Storm(run, cloud, random)) {
+      losses.add(storm.planLoss(random, 3) + " in pause");
+      cluster.setPaused(true);
+      pause(random);
+    }
+    cluster.awaitPaused();
+    StoreInvariant.await(run.stack());
+    cluster.setPaused(false);
     run.awaitQuiet();
     try (Storm storm = new Storm(run, cloud, random)) {
+      losses.add(storm.planLoss(random, 40) + " in deletion");
       cluster.delete();
       pause(random);
     }
     cluster.awaitGone();
+    StoreInvariant.await(run.stack());
+    System.out.println("Kafka lost " + losses);
   }
 
   /** The templates of the other clouds name an image, which a new version would have to follow. */
-  private static void change(FaultCluster cluster, Random random) throws Exception {
+  private static String change(FaultCluster cluster, Random random) throws Exception {
     if (cluster.infrastructure().equals("aws") && random.nextBoolean()) {
       cluster.upgrade(Life.NEXT_VERSION);
-    } else {
-      cluster.scale(random.nextInt(3) == 0 ? 3 : 1, random.nextInt(3));
+      return "upgrade";
     }
+    cluster.scale(random.nextInt(3) == 0 ? 3 : 1, random.nextInt(3));
+    return "scaling";
   }
 
   private static void pause(Random random) {

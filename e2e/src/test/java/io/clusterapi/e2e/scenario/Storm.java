@@ -52,6 +52,16 @@ final class Storm implements AutoCloseable {
     restarts = Background.run(() -> restartServices(pauses));
   }
 
+  /** In two of three storms, Kafka loses records within so many batches. Answers what it loses. */
+  String planLoss(Random random, int batches) {
+    int choice = random.nextInt(3);
+    if (choice == Faults.Loss.values().length) {
+      return "nothing";
+    }
+    faults.planLoss(Faults.Loss.values()[choice], 1 + random.nextInt(batches));
+    return Faults.Loss.values()[choice].name();
+  }
+
   /** Starts each service again that has died, as Kubernetes would. */
   private void restartServices(Random pauses) {
     Nemesis nemesis = new Nemesis(run);

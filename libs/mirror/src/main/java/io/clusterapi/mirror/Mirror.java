@@ -205,7 +205,9 @@ public final class Mirror implements AutoCloseable {
                 .formatted(records.size() - converted.size(), partition, reason));
       }
       copies.addAll(converted);
-      offsets.put(partition, new OffsetAndMetadata(records.get(records.size() - 1).offset() + 1));
+      // By the epoch, the next consumer finds where a log was truncated meanwhile.
+      var last = records.get(records.size() - 1);
+      offsets.put(partition, new OffsetAndMetadata(last.offset() + 1, last.leaderEpoch(), ""));
     }
 
     void commit(KafkaConsumer<byte[], byte[]> consumer, KafkaProducer<byte[], byte[]> producer) {

@@ -12,7 +12,9 @@ import org.apache.kafka.common.Metric;
  */
 public final class BrokerAnswers {
   private final List<Metric> counts = new CopyOnWriteArrayList<>();
+  private final List<Metric> closes = new CopyOnWriteArrayList<>();
   private long known;
+  private long knownCloses;
 
   public void follow(Consumer<?, ?> consumer) {
     consumer
@@ -21,6 +23,9 @@ public final class BrokerAnswers {
             (name, metric) -> {
               if (name.group().equals("consumer-metrics") && name.name().equals("response-total")) {
                 counts.add(metric);
+              } else if (name.group().equals("consumer-metrics")
+                  && name.name().equals("connection-close-total")) {
+                closes.add(metric);
               }
             });
   }
@@ -28,7 +33,18 @@ public final class BrokerAnswers {
   /** Whether an answer has come since the last call. */
   public synchronized boolean haveGrown() {
     long before = known;
-    known = counts.stream().mapToLong(count -> ((Number) count.metricValue()).longValue()).sum();
+    known = sum(counts);
     return known != before;
+  }
+
+  /** Whether a connection has closed since the last call, as when a broker restarts. */
+  public synchronized boolean haveDisconnected() {
+    long before = knownCloses;
+    knownCloses = sum(closes);
+    return knownCloses != before;
+  }
+
+  private static long sum(List<Metric> metrics) {
+    return metrics.stream().mapToLong(count -> ((Number) count.metricValue()).longValue()).sum();
   }
 }

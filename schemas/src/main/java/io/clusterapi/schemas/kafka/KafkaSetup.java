@@ -51,6 +51,7 @@ public record KafkaSetup(
       throws TimeoutException, InterruptedException {
     try (Admin admin = Admin.create(adminProperties(client, timeout))) {
       // Before the creation: brokers may not know a new topic for a moment.
+      TopicRepair.run(admin, Map.of(), partitions, timeout);
       TopicCheck.run(admin, replication, timeout);
       int created = TopicCreation.createMissing(admin, partitions, replication, timeout);
       if (leads.getAsBoolean()) {
@@ -58,6 +59,28 @@ public record KafkaSetup(
       }
       new SchemaTopic(client).publishCurrent(timeout);
       return created;
+    } catch (ExecutionException e) {
+      throw explained(e.getCause());
+    } catch (KafkaException e) {
+      throw explained(e);
+    }
+  }
+
+  /**
+   * Restores the topics and schemas after a loss. Blocks.
+   *
+   * @param former the number of partitions that each topic had, as far as it is known
+   * @throws WrongSetting when somebody has to change a permission or a topic first
+   */
+  public void repair(Map<String, Integer> former, Duration timeout)
+      throws TimeoutException, InterruptedException {
+    try (Admin admin = Admin.create(adminProperties(client, timeout))) {
+      TopicCreation.createMissing(
+          admin, name -> former.getOrDefault(name, partitions), replication, timeout);
+      // After the creation: a broker may have been faster.
+      TopicRepair.run(admin, former, partitions, timeout);
+      TopicCheck.run(admin, replication, timeout);
+      new SchemaTopic(client).publish(List.copyOf(KnownSchemas.builtIn().values()), timeout);
     } catch (ExecutionException e) {
       throw explained(e.getCause());
     } catch (KafkaException e) {

@@ -10,9 +10,11 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthorizationException;
@@ -49,7 +51,7 @@ final class TopicCheck {
     }
   }
 
-  private static void policies(Admin admin, List<String> states, Duration timeout)
+  static Map<String, ConfigEntry> readPolicies(Admin admin, List<String> states, Duration timeout)
       throws ExecutionException, InterruptedException, TimeoutException {
     Map<ConfigResource, Config> settings;
     try {
@@ -66,8 +68,16 @@ final class TopicCheck {
       }
       throw e;
     }
+    return states.stream()
+        .collect(
+            Collectors.toMap(topic -> topic, topic -> settings.get(resource(topic)).get(POLICY)));
+  }
+
+  private static void policies(Admin admin, List<String> states, Duration timeout)
+      throws ExecutionException, InterruptedException, TimeoutException {
+    Map<String, ConfigEntry> policies = readPolicies(admin, states, timeout);
     for (String topic : states) {
-      String policy = settings.get(resource(topic)).get(POLICY).value();
+      String policy = policies.get(topic).value();
       if (!policy.equals(Topic.Kind.STATE.cleanupPolicy())) {
         throw new WrongSetting(
             "Topic %s has %s=%s: Kafka would delete states of objects that still exist. Set it to compact: kafka-configs.sh --alter --topic %s --add-config %s=compact"

@@ -20,6 +20,8 @@ import io.clusterapi.gateway.plan.Checks;
 import io.clusterapi.gateway.plan.ClusterWaits;
 import io.clusterapi.gateway.plan.Plans;
 import io.clusterapi.gateway.plan.SafetyReports;
+import io.clusterapi.gateway.recovery.RecoveryCoordinator;
+import io.clusterapi.gateway.recovery.RecoveryEndpoint;
 import io.clusterapi.gateway.reference.AccessRights;
 import io.clusterapi.gateway.reference.NamedSources;
 import io.clusterapi.gateway.reference.OperationRights;
@@ -75,6 +77,7 @@ public class GatewayRoutes {
       HostLink host,
       PageRoutes page,
       PlaneProbes probes,
+      RecoveryCoordinator recovery,
       Config config,
       @ConfigProperty(name = "capi.gateway.tokens-file") Optional<String> tokensFile,
       @ConfigProperty(name = "capi.gateway.roles-file") Optional<String> rolesFile,
@@ -160,6 +163,7 @@ public class GatewayRoutes {
             (owner, request) -> connections.client().call(owner, "feature-level", request),
             Features.BUILT_IN.newestLevel()));
     gateway.serve(new DiagnosticsEndpoint(authorization, probes));
+    gateway.serve(new RecoveryEndpoint(authorization, audit, recovery));
     Gateway.PATHS.forEach(path -> router.route(path).handler(gateway::handle));
     page.mount(router, authentication, authorization);
     host.cluster().ifPresent(HostCluster::start);

@@ -11,13 +11,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
+import java.util.regex.Pattern;
 import kafka.server.KafkaConfig;
 import kafka.server.KafkaRaftServer;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.metadata.storage.Formatter;
 import org.apache.kafka.server.common.MetadataVersion;
+import org.apache.kafka.server.policy.CreateTopicPolicy;
 
 /**
  * A Kafka broker and its controller in a JVM of their own: formats the data folder when it is new,
@@ -26,14 +30,43 @@ import org.apache.kafka.server.common.MetadataVersion;
  * <p>Formatting and serving are one process, where Kafka's own scripts start a JVM for each: the
  * second one would cost a new data folder another second.
  */
-public final class BrokerProcess {
+public final class BrokerProcess implements CreateTopicPolicy {
+  private static final Pattern PROJECT_TOPIC =
+      Pattern.compile(
+          "capi\\.(mirror\\.)?((\\w+\\.)+(desired|observed|changed|commands)|manifests(\\.results)?|audit|history|schemas)\\.v1(\\.dlq)?");
+
   /** Begins the keys of users that are written into a new data folder; the value is a password. */
   private static final String SCRAM_USER = "format.scram.";
 
   /** The brokers of one cluster format their folders with the same id. */
   private static final String CLUSTER_ID = "format.cluster.id";
 
-  private BrokerProcess() {}
+  private int defaultPartitions;
+
+  @Override
+  public void configure(Map<String, ?> settings) {
+    defaultPartitions = Integer.parseInt(Objects.toString(settings.get("num.partitions"), "1"));
+  }
+
+  /**
+   * Keeps a client's first record from creating one of the project's topics with the broker's
+   * defaults. Other topics are still created that way. The policy is here because only this class
+   * travels with the broker.
+   */
+  @Override
+  public void validate(RequestMetadata request) {
+    boolean defaults =
+        request.configs().isEmpty()
+            && (request.numPartitions() == null || request.numPartitions() == defaultPartitions);
+    if (defaults && PROJECT_TOPIC.matcher(request.topic()).matches()) {
+      throw new PolicyViolationException(
+          "Topic %s needs a cleanup.policy. The services create it with one."
+              .formatted(request.topic()));
+    }
+  }
+
+  @Override
+  public void close() {}
 
   /**
    * @param arguments the broker's properties file, and a file to create once the broker serves;

@@ -28,11 +28,22 @@ public final class Faults {
     CRASH
   }
 
+  /** The broker dies, and comes back without records that it has acknowledged. */
+  public enum Loss {
+    /** Kafka loses its tail: the newest records of most partitions, and some groups' offsets. */
+    TAIL,
+    /** Kafka loses everything. */
+    EVERYTHING
+  }
+
   private final VirtualProcess dice;
   private final Account account;
   private final Map<Fault, Double> probabilities = new EnumMap<>(Fault.class);
   private final Map<Fault, Integer> struck = new EnumMap<>(Fault.class);
   private Consumer<String> crash = service -> {};
+  private Consumer<Loss> lose = loss -> {};
+  private Loss plannedLoss;
+  private int batchesUntilLoss;
 
   /**
    * @param dice a process without threads, for its random numbers
@@ -47,9 +58,37 @@ public final class Faults {
     return this;
   }
 
-  /** Everything works from here on. */
+  /** Everything works from here on. A planned loss strikes first. */
   public void end() {
     probabilities.clear();
+    strikePlannedLoss();
+  }
+
+  /** Lets Kafka lose records right after it has acknowledged so many further batches. */
+  public void planLoss(Loss loss, int batches) {
+    plannedLoss = loss;
+    batchesUntilLoss = batches;
+  }
+
+  /** Kafka has acknowledged a batch, which no consumer has read yet. */
+  public void countBatch() {
+    if (--batchesUntilLoss <= 0) {
+      strikePlannedLoss();
+    }
+  }
+
+  /** Sets the action that ends the broker and removes records. */
+  public void loseBy(Consumer<Loss> action) {
+    lose = action;
+  }
+
+  private void strikePlannedLoss() {
+    Loss loss = plannedLoss;
+    plannedLoss = null;
+    if (loss != null) {
+      account.note("kafka", "FAULT loses " + loss);
+      lose.accept(loss);
+    }
   }
 
   /** How often each fault has struck. */

@@ -12,10 +12,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -30,6 +33,7 @@ import org.eclipse.microprofile.reactive.messaging.Message;
  */
 public final class IncomingChannel {
   private static final Duration COMMIT_BEHIND = Duration.ofSeconds(1);
+  private static final Duration NOTICES_RESTART = Duration.ofSeconds(2);
 
   /**
    * @param mostAtOnce the size of the largest batch
@@ -45,6 +49,8 @@ public final class IncomingChannel {
   private final Method method;
   private final VirtualProcess process = VirtualProcess.current();
   private final Map<TopicPartition, Integer> positions = new LinkedHashMap<>();
+  private final List<Map<TopicPartition, Integer>> uncommitted = new ArrayList<>();
+  private Runnable onReconnect = () -> {};
 
   public IncomingChannel(
       Log log, Faults faults, Settings settings, Context context, Object bean, Method method) {
@@ -65,10 +71,43 @@ public final class IncomingChannel {
     process.start("consumer-" + settings.name(), this::run);
   }
 
+  /** Sets what happens when this consumer finds that the broker has restarted. */
+  public void onReconnect(Runnable listener) {
+    onReconnect = listener;
+  }
+
+  /**
+   * Goes back to the start or to the committed offset of partitions, and answers those that it has.
+   */
+  public Set<TopicPartition> rewind(Map<TopicPartition, Boolean> toStart) {
+    Set<TopicPartition> own = new LinkedHashSet<>(positions.keySet());
+    own.removeIf(partition -> !log.isUp() || !toStart.containsKey(partition));
+    for (TopicPartition partition : own) {
+      int offset =
+          toStart.get(partition)
+              ? 0
+              : log.validate(partition, log.committed(settings.group(), partition));
+      uncommitted.forEach(offsets -> offsets.remove(partition));
+      positions.put(partition, offset);
+      log.commit(settings.group(), Map.of(partition, offset));
+    }
+    log.wakeWaiters();
+    return own;
+  }
+
   private void run() {
+    AtomicInteger knownStarts = new AtomicInteger(log.starts());
     while (process.isAlive()) {
-      log.await(() -> !behind().isEmpty());
+      log.await(() -> !behind().isEmpty() || knownStarts.get() != log.starts());
       LockSupport.parkNanos(faults.recordDelay(process.name(), settings.name()).toNanos());
+      log.await(() -> true);
+      if (knownStarts.getAndSet(log.starts()) != log.starts()) {
+        vertx.setTimer(NOTICES_RESTART.toMillis(), timer -> onReconnect.run());
+      }
+      positions.replaceAll(log::validate);
+      if (behind().isEmpty()) {
+        continue;
+      }
       Map<TopicPartition, List<ConsumerRecord<String, byte[]>>> batch = poll();
       CompletableFuture<Object> taken = new CompletableFuture<>();
       context.runOnContext(
@@ -91,7 +130,7 @@ public final class IncomingChannel {
     List<TopicPartition> behind = new ArrayList<>();
     positions.forEach(
         (partition, position) -> {
-          if (position < log.partition(partition).size()) {
+          if (position != log.partition(partition).size()) {
             behind.add(partition);
           }
         });
@@ -163,7 +202,9 @@ public final class IncomingChannel {
       offsets.put(
           new TopicPartition(record.topic(), record.partition()), (int) record.offset() + 1);
     }
-    vertx.setTimer(COMMIT_BEHIND.toMillis(), timer -> log.commit(settings.group(), offsets));
+    uncommitted.add(offsets);
+    vertx.setTimer(
+        COMMIT_BEHIND.toMillis(), timer -> log.commit(settings.group(), uncommitted.remove(0)));
     return CompletableFuture.completedFuture(null);
   }
 }

@@ -1,18 +1,22 @@
 package io.clusterapi.simulation.kafka;
 
 import io.clusterapi.schemas.RecordKey;
+import io.clusterapi.schemas.TopicCreation;
 import io.clusterapi.simulation.kernel.Scheduler;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.Headers;
@@ -32,6 +36,7 @@ public final class Log {
   private final List<Consumer<ConsumerRecord<String, byte[]>>> listeners = new ArrayList<>();
   private final List<Waiter> waiters = new ArrayList<>();
   private boolean up;
+  private int starts;
 
   private record Waiter(BooleanSupplier condition, Semaphore wake) {}
 
@@ -42,10 +47,11 @@ public final class Log {
   /** While the broker is down, it takes and gives no record. */
   public void setUp(boolean up) {
     this.up = up;
+    starts += up ? 1 : 0;
     wakeWaiters();
   }
 
-  /** All records, in the order in which they came. */
+  /** All records, in the order in which they came, including the lost ones. */
   public List<ConsumerRecord<String, byte[]>> records() {
     return List.copyOf(all);
   }
@@ -55,7 +61,8 @@ public final class Log {
     listeners.add(listener);
   }
 
-  public void append(String topic, String key, byte[] value, Headers headers) {
+  public ConsumerRecord<String, byte[]> append(
+      String topic, String key, byte[] value, Headers headers) {
     int number = RecordKey.partition(key == null ? "" : key, PARTITIONS);
     List<ConsumerRecord<String, byte[]>> partition = partition(new TopicPartition(topic, number));
     ConsumerRecord<String, byte[]> record =
@@ -75,6 +82,56 @@ public final class Log {
     all.add(record);
     listeners.forEach(listener -> listener.accept(record));
     wakeWaiters();
+    return record;
+  }
+
+  /**
+   * Cuts up to ten records off most partitions. Most groups keep their offsets, which are then too
+   * high.
+   */
+  public void loseTail(RandomGenerator random) {
+    for (TopicPartition key : ends().keySet()) {
+      truncate(key, random.nextInt(4) == 0 ? 0 : 1 + random.nextInt(10));
+    }
+    new TreeSet<>(committed.keySet())
+        .stream().filter(group -> random.nextInt(4) == 0).forEach(committed::remove);
+  }
+
+  /** Removes the last records of a partition. */
+  public void truncate(TopicPartition key, int count) {
+    List<ConsumerRecord<String, byte[]>> records = partition(key);
+    records.subList(Math.max(0, records.size() - count), records.size()).clear();
+  }
+
+  public void loseEverything() {
+    partitions.clear();
+    committed.clear();
+  }
+
+  /** The end offset of each partition of the project's topics. */
+  public Map<TopicPartition, Long> ends() {
+    Map<TopicPartition, Long> ends = new LinkedHashMap<>();
+    partitionsOf(TopicCreation.settingsByTopic().keySet())
+        .forEach(key -> ends.put(key, (long) partition(key).size()));
+    return ends;
+  }
+
+  public Optional<ConsumerRecord<String, byte[]>> find(TopicPartition key, long offset) {
+    return offset >= 0 && offset < partition(key).size()
+        ? Optional.of(partition(key).get((int) offset))
+        : Optional.empty();
+  }
+
+  /** How often the broker has started. */
+  int starts() {
+    return starts;
+  }
+
+  /**
+   * A consumer whose offset is beyond the end goes to the start, as {@code auto.offset.reset} says.
+   */
+  int validate(TopicPartition key, int offset) {
+    return offset > partition(key).size() ? 0 : offset;
   }
 
   /** The records of these topics that a group has not committed, or all of them. */
@@ -83,7 +140,8 @@ public final class Log {
     List<ConsumerRecord<String, byte[]>> found = new ArrayList<>();
     for (TopicPartition key : partitionsOf(topics)) {
       List<ConsumerRecord<String, byte[]>> records = partition(key);
-      found.addAll(records.subList(fromStart ? 0 : committed(group, key), records.size()));
+      found.addAll(
+          records.subList(fromStart ? 0 : validate(key, committed(group, key)), records.size()));
     }
     return found;
   }
@@ -96,7 +154,7 @@ public final class Log {
     Map<TopicPartition, Long> next = new HashMap<>();
     boolean wanted = true;
     for (TopicPartition key : partitionsOf(topics)) {
-      int offset = from.getOrDefault(key, 0L).intValue();
+      int offset = validate(key, from.getOrDefault(key, 0L).intValue());
       while (wanted && offset < partition(key).size()) {
         wanted = reader.test(partition(key).get(offset++));
       }
@@ -161,7 +219,7 @@ public final class Log {
     }
   }
 
-  private void wakeWaiters() {
+  void wakeWaiters() {
     for (Waiter waiter : waiters) {
       if (up && waiter.wake().availablePermits() == 0 && waiter.condition().getAsBoolean()) {
         waiter.wake().release();

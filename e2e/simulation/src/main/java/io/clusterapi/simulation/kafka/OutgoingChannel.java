@@ -4,6 +4,7 @@ import io.clusterapi.simulation.fault.Faults;
 import io.clusterapi.simulation.kernel.VirtualProcess;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.subscription.UniEmitter;
+import io.smallrye.reactive.messaging.OutgoingMessageMetadata;
 import io.smallrye.reactive.messaging.kafka.api.OutgoingKafkaRecordMetadata;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -12,6 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.eclipse.microprofile.reactive.messaging.Message;
 
@@ -63,6 +67,7 @@ public final class OutgoingChannel {
       }
       if (!faults.crashes(process.name(), "after a batch of the channel " + name)) {
         batch.forEach(OutgoingChannel::acknowledge);
+        faults.countBatch();
       }
     }
   }
@@ -70,13 +75,23 @@ public final class OutgoingChannel {
   private void append(Message<?> message) {
     OutgoingKafkaRecordMetadata<?> record =
         message.getMetadata(OutgoingKafkaRecordMetadata.class).orElseThrow();
-    log.append(
-        record.getTopic() == null ? topic : record.getTopic(),
-        record.getKey() instanceof byte[] bytes
-            ? new String(bytes, StandardCharsets.UTF_8)
-            : (String) record.getKey(),
-        (byte[]) message.getPayload(),
-        new RecordHeaders(record.getHeaders()));
+    ConsumerRecord<String, byte[]> stored =
+        log.append(
+            record.getTopic() == null ? topic : record.getTopic(),
+            record.getKey() instanceof byte[] bytes
+                ? new String(bytes, StandardCharsets.UTF_8)
+                : (String) record.getKey(),
+            (byte[]) message.getPayload(),
+            new RecordHeaders(record.getHeaders()));
+    OutgoingMessageMetadata.setResultOnMessage(
+        message,
+        new RecordMetadata(
+            new TopicPartition(stored.topic(), stored.partition()),
+            stored.offset(),
+            0,
+            stored.timestamp(),
+            0,
+            0));
   }
 
   private static void acknowledge(Send send) {

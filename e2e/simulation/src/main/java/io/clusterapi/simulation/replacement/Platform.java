@@ -2,6 +2,7 @@ package io.clusterapi.simulation.replacement;
 
 import io.clusterapi.loop.messaging.Backlog;
 import io.clusterapi.loop.messaging.TopicReader;
+import io.clusterapi.loop.persistence.recovery.RecordSample;
 import io.clusterapi.schemas.kafka.ConsumerLag;
 import io.clusterapi.schemas.kafka.KafkaSetup;
 import io.clusterapi.simulation.kafka.Log;
@@ -10,13 +11,16 @@ import io.clusterapi.simulation.kernel.VirtualProcess;
 import io.clusterapi.simulation.wiring.Service;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.eclipse.microprofile.config.Config;
 
@@ -90,5 +94,34 @@ public final class Platform {
   public static Optional<Boolean> hasRecords(
       Backlog backlog, Set<String> namespaces, Duration wait) {
     return Service.current().channels().haveRecords(namespaces, true);
+  }
+
+  @Replaces(BACKLOG + "hasReached")
+  public static boolean hasReached(Backlog backlog, Map<TopicPartition, Long> ends, Duration wait) {
+    return Service.current().channels().haveReached(ends);
+  }
+
+  @Replaces(SETUP + "repair")
+  public static void repairTopics(
+      KafkaSetup setup, Map<String, Integer> former, Duration timeout) {}
+
+  @Replaces("io.clusterapi.loop.messaging.TopicReader.inspect")
+  public static TopicReader.Inspection inspectTopics(
+      TopicReader real, Set<String> lastOf, List<RecordSample> samples) {
+    Log log = Service.current().channels().log();
+    if (!log.isUp()) {
+      throw new KafkaException("the broker is down");
+    }
+    Map<TopicPartition, Long> ends = log.ends();
+    return new TopicReader.Inspection(
+        ends,
+        Stream.concat(
+                samples.stream().map(sample -> log.find(sample.partition(), sample.offset())),
+                ends.keySet().stream()
+                    .filter(one -> lastOf.contains(one.topic()))
+                    .map(one -> log.find(one, ends.get(one) - 1)))
+            .flatMap(Optional::stream)
+            .map(RecordSample::of)
+            .toList());
   }
 }

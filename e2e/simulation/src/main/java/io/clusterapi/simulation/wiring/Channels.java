@@ -1,9 +1,12 @@
 package io.clusterapi.simulation.wiring;
 
+import io.clusterapi.loop.messaging.ConsumerRewinds;
+import io.clusterapi.loop.messaging.RecordSampler;
 import io.clusterapi.simulation.fault.Faults;
 import io.clusterapi.simulation.kafka.IncomingChannel;
 import io.clusterapi.simulation.kafka.Log;
 import io.clusterapi.simulation.kafka.OutgoingChannel;
+import io.smallrye.mutiny.Uni;
 import io.smallrye.reactive.messaging.ChannelRegistry;
 import io.smallrye.reactive.messaging.MutinyEmitter;
 import io.smallrye.reactive.messaging.PausableChannel;
@@ -17,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.kafka.common.TopicPartition;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.reactive.messaging.Channel;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
@@ -67,6 +71,10 @@ public final class Channels {
                 method);
         if (setting(name, "initially-paused").isPresent()) {
           paused.put(name, channel);
+          channel.onReconnect(beans.get(RecordSampler.class)::suspectLoss);
+          beans
+              .get(ConsumerRewinds.class)
+              .register(toStart -> Uni.createFrom().item(() -> channel.rewind(toStart)));
         } else {
           channel.resume();
         }
@@ -119,6 +127,17 @@ public final class Channels {
             .anyMatch(
                 record ->
                     record.key() != null && namespaces.contains(record.key().split("/", 2)[0])));
+  }
+
+  /** Whether no record before these offsets waits for the planners. */
+  public boolean haveReached(Map<TopicPartition, Long> ends) {
+    return log.isUp()
+        && planned.stream()
+            .flatMap(channel -> log.unread(channel.group(), channel.topics(), false).stream())
+            .noneMatch(
+                record ->
+                    record.offset()
+                        < ends.get(new TopicPartition(record.topic(), record.partition())));
   }
 
   public Log log() {

@@ -92,6 +92,10 @@ public final class Service {
     return config;
   }
 
+  public <T> T bean(Class<T> type) {
+    return beans.get(type);
+  }
+
   public Channels channels() {
     return channels;
   }

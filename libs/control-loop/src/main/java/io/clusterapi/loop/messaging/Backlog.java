@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -35,20 +36,36 @@ public class Backlog {
 
   /** Whether no record of these namespaces waits; false if Kafka does not say in time. Blocks. */
   public boolean isEmpty(Set<String> namespaces, Duration wait) {
-    return !find(namespaces, false, wait).orElse(true);
+    return !find(within(namespaces), false, wait).orElse(true);
   }
 
   /**
    * Whether the topics have any record of these namespaces; empty if Kafka does not say in time.
    */
   public Optional<Boolean> hasRecords(Set<String> namespaces, Duration wait) {
-    return find(namespaces, true, wait);
+    return find(within(namespaces), true, wait);
   }
 
-  private Optional<Boolean> find(Set<String> namespaces, boolean fromStart, Duration wait) {
+  /** Whether no record before these offsets waits; false if Kafka does not say in time. Blocks. */
+  public boolean hasReached(Map<TopicPartition, Long> ends, Duration wait) {
+    return !find(
+            record ->
+                record.offset()
+                    < ends.getOrDefault(new TopicPartition(record.topic(), record.partition()), 0L),
+            false,
+            wait)
+        .orElse(true);
+  }
+
+  private static Predicate<ConsumerRecord<String, byte[]>> within(Set<String> namespaces) {
+    return record -> record.key() != null && namespaces.contains(record.key().split("/", 2)[0]);
+  }
+
+  private Optional<Boolean> find(
+      Predicate<ConsumerRecord<String, byte[]>> wanted, boolean fromStart, Duration wait) {
     for (Map.Entry<String, Set<Topic>> group : channels.topics().entrySet()) {
       try (KafkaConsumer<String, byte[]> reader = reader(group.getKey(), wait)) {
-        if (!isEmpty(reader, group.getValue(), namespaces, fromStart, wait)) {
+        if (!isEmpty(reader, group.getValue(), wanted, fromStart, wait)) {
           return Optional.of(true);
         }
       } catch (TimeoutException e) {
@@ -61,7 +78,7 @@ public class Backlog {
   private static boolean isEmpty(
       KafkaConsumer<String, byte[]> reader,
       Set<Topic> topics,
-      Set<String> namespaces,
+      Predicate<ConsumerRecord<String, byte[]>> wanted,
       boolean fromStart,
       Duration wait) {
     List<TopicPartition> partitions =
@@ -80,7 +97,7 @@ public class Backlog {
         throw new TimeoutException();
       }
       for (ConsumerRecord<String, byte[]> record : reader.poll(POLL)) {
-        if (record.key() != null && namespaces.contains(record.key().split("/", 2)[0])) {
+        if (wanted.test(record)) {
           return false;
         }
       }

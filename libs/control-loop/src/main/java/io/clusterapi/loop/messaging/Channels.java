@@ -3,6 +3,7 @@ package io.clusterapi.loop.messaging;
 import io.clusterapi.loop.leadership.Ownership;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.schemas.Topic;
+import io.clusterapi.schemas.Topics;
 import io.smallrye.common.annotation.Identifier;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
@@ -20,7 +21,7 @@ import org.eclipse.microprofile.config.Config;
  * looks for them under the channel's name; what {@code mp.messaging.incoming.*} says goes first.
  */
 @Singleton
-class Channels {
+public class Channels {
   /** States of other services' objects. */
   static final String STATES = "states";
 
@@ -85,6 +86,13 @@ class Channels {
 
   String commandsGroup() {
     return group(COMMANDS, definition.name() + "-commands");
+  }
+
+  /** Whether a consumer of this service reads a topic. */
+  public boolean consumes(String topic) {
+    return topic.equals(Topics.HISTORY.name())
+        ? !group(HISTORY, "").isEmpty()
+        : topics().values().stream().flatMap(Set::stream).anyMatch(one -> one.name().equals(topic));
   }
 
   /** The topics of each consumer group that planners depend on. */

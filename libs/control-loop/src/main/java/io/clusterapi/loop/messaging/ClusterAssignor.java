@@ -34,7 +34,8 @@ public final class ClusterAssignor implements ConsumerPartitionAssignor {
             .flatMap(subscription -> subscription.topics().stream())
             .map(metadata::partitionCountForTopic)
             .filter(Objects::nonNull)
-            .min(Integer::compare)
+            // A lost topic may be back with fewer partitions until it is repaired.
+            .max(Integer::compare)
             .orElse(0);
     List<PartitionShares.Member> members = new ArrayList<>();
     subscriptions.forEach(

@@ -33,6 +33,7 @@ public class CommandsConsumer implements HealthIndicator {
   /** Commands that may wait in the work queue before the consumer stops reading. */
   static final int MOST_AT_ONCE = 2_000;
 
+  private final RecordSampler sampler;
   private final Map<Class<?>, CommandHandler<?>> handlers = new HashMap<>();
   private final Intake queue;
   private final DeadLetters deadLetters;
@@ -49,7 +50,9 @@ public class CommandsConsumer implements HealthIndicator {
       Intake queue,
       DeadLetters deadLetters,
       SchemaLearning schemas,
-      Ownership ownership) {
+      Ownership ownership,
+      RecordSampler sampler) {
+    this.sampler = sampler;
     this.schemas = schemas;
     this.ownership = ownership;
     this.queue = queue;
@@ -92,6 +95,7 @@ public class CommandsConsumer implements HealthIndicator {
   }
 
   private Uni<Void> take(ConsumerRecords<String, byte[]> records) {
+    sampler.noteRead(records);
     List<Uni<Void>> all = new ArrayList<>(records.count());
     for (ConsumerRecord<String, byte[]> record : records) {
       Uni<Void> one;

@@ -8,9 +8,13 @@ import io.smallrye.reactive.messaging.kafka.KafkaConsumer;
 import io.smallrye.reactive.messaging.kafka.commit.KafkaCommitHandler;
 import io.vertx.mutiny.core.Vertx;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -30,10 +34,15 @@ import org.jboss.logging.Logger;
 class CommitBehind implements KafkaCommitHandler.Factory {
   private static final Logger LOG = Logger.getLogger(CommitBehind.class);
   private static final long DELAY_MS = 1000;
+  private static final Duration LAST_COMMIT = Duration.ofSeconds(2);
 
+  private final ConsumerRewinds rewinds;
+  private final RecordSampler sampler;
   private final ChannelMembership membership;
 
-  CommitBehind(ChannelMembership membership) {
+  CommitBehind(ChannelMembership membership, RecordSampler sampler, ConsumerRewinds rewinds) {
+    this.rewinds = rewinds;
+    this.sampler = sampler;
     this.membership = membership;
   }
 
@@ -45,14 +54,22 @@ class CommitBehind implements KafkaCommitHandler.Factory {
       BiConsumer<Throwable, Boolean> reportFailure) {
     // The connector shows the consumer of a new channel only here.
     membership.follow(consumer);
-    return new Handler(channel.getChannel(), vertx, consumer);
+    Handler handler = new Handler(channel.getChannel(), vertx, consumer);
+    rewinds.register(handler::rewind);
+    return handler;
   }
 
-  private static final class Handler implements KafkaCommitHandler {
+  private final class Handler implements KafkaCommitHandler {
     private final String channel;
     private final Vertx vertx;
     private final KafkaConsumer<?, ?> consumer;
     private final Map<TopicPartition, OffsetAndMetadata> handled = new HashMap<>();
+
+    /**
+     * The polling thread reads it when it sends the commit, so a rewind can still take offsets out.
+     */
+    private final Map<TopicPartition, OffsetAndMetadata> underWay = new ConcurrentHashMap<>();
+
     private boolean committing;
     private boolean ended;
 
@@ -79,18 +96,18 @@ class CommitBehind implements KafkaCommitHandler.Factory {
       }
     }
 
-    private void commit() {
-      Map<TopicPartition, OffsetAndMetadata> now = take();
-      consumer.commitAsync(now).subscribe().with(done -> committed(), e -> failed(now, e));
-    }
-
-    private synchronized Map<TopicPartition, OffsetAndMetadata> take() {
-      Map<TopicPartition, OffsetAndMetadata> now = Map.copyOf(handled);
+    private synchronized void commit() {
+      underWay.putAll(handled);
       handled.clear();
-      return now;
+      sampler
+          .whenSaved()
+          .chain(() -> consumer.commitAsync(underWay))
+          .subscribe()
+          .with(done -> committed(), this::failed);
     }
 
     private synchronized void committed() {
+      underWay.clear();
       committing = false;
       if (!handled.isEmpty()) {
         later();
@@ -98,29 +115,51 @@ class CommitBehind implements KafkaCommitHandler.Factory {
     }
 
     /** The next commit includes these offsets; at worst Kafka delivers the records again. */
-    private synchronized void failed(
-        Map<TopicPartition, OffsetAndMetadata> offsets, Throwable failure) {
+    private synchronized void failed(Throwable failure) {
       LOG.debugf("offsets of %s could not be committed: %s", channel, failure.getMessage());
-      offsets.forEach(handled::putIfAbsent);
-      committing = false;
-      later();
+      underWay.forEach(handled::putIfAbsent);
+      committed();
+    }
+
+    private Uni<Set<TopicPartition>> rewind(Map<TopicPartition, Boolean> toStart) {
+      return consumer.runOnPollingThread(
+          client -> {
+            Set<TopicPartition> own = new HashSet<>(client.assignment());
+            own.retainAll(toStart.keySet());
+            forget(own);
+            ConsumerRewinds.seek(client, client, own, toStart);
+            return own;
+          });
+    }
+
+    private synchronized void forget(Collection<TopicPartition> partitions) {
+      partitions.forEach(handled::remove);
+      partitions.forEach(underWay::remove);
     }
 
     /** Called on the polling thread while this consumer still has the partitions. */
     @Override
     public void partitionsRevoked(Collection<TopicPartition> partitions) {
+      // Their topic may have been deleted.
+      sampler.suspectLoss();
       Map<TopicPartition, OffsetAndMetadata> last = new HashMap<>();
       synchronized (this) {
         for (TopicPartition partition : partitions) {
-          OffsetAndMetadata offset = handled.remove(partition);
+          OffsetAndMetadata offset = handled.getOrDefault(partition, underWay.get(partition));
           if (offset != null) {
             last.put(partition, offset);
           }
         }
+        forget(partitions);
       }
       if (!last.isEmpty()) {
         Consumer<?, ?> client = consumer.unwrap();
-        client.commitSync(last);
+        try {
+          sampler.save().await().atMost(LAST_COMMIT);
+          client.commitSync(last, LAST_COMMIT);
+        } catch (RuntimeException e) {
+          LOG.debugf("the last offsets of %s were not committed: %s", channel, e.getMessage());
+        }
       }
     }
 

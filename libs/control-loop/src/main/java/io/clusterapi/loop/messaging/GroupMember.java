@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
@@ -54,6 +55,7 @@ final class GroupMember implements ConsumerRebalanceListener {
       Function<ConsumerRecords<String, byte[]>, Uni<Void>> handler,
       HandledOffsets offsets) {}
 
+  private final Supplier<Uni<Void>> beforeCommit;
   private final Consumer<String, byte[]> consumer;
   private final Ownership ownership;
   private final BooleanSupplier standsAside;
@@ -71,13 +73,16 @@ final class GroupMember implements ConsumerRebalanceListener {
 
   /**
    * @param standsAside whether the other replicas can do work that this one cannot
+   * @param beforeCommit must succeed before offsets are committed
    */
   GroupMember(
       Consumer<String, byte[]> consumer,
       Ownership ownership,
       BooleanSupplier standsAside,
       Feed states,
-      Feed commands) {
+      Feed commands,
+      Supplier<Uni<Void>> beforeCommit) {
+    this.beforeCommit = beforeCommit;
     this.consumer = consumer;
     this.ownership = ownership;
     this.standsAside = standsAside;
@@ -120,6 +125,19 @@ final class GroupMember implements ConsumerRebalanceListener {
     if (System.nanoTime() - committedAt >= COMMIT_EVERY.toNanos()) {
       commit();
     }
+  }
+
+  /** See {@link ConsumerRewinds.Rewindable}. */
+  Set<TopicPartition> rewind(Map<TopicPartition, Boolean> toStart) {
+    Set<TopicPartition> moved = new HashSet<>();
+    for (Feed feed : List.of(states, commands)) {
+      Set<TopicPartition> own = new HashSet<>(partitionsOf(feed, reading));
+      own.retainAll(toStart.keySet());
+      own.forEach(feed.offsets()::forget);
+      ConsumerRewinds.seek(consumer, feed.keeper(), own, toStart);
+      moved.addAll(own);
+    }
+    return moved;
   }
 
   @Override
@@ -185,8 +203,13 @@ final class GroupMember implements ConsumerRebalanceListener {
     Map<Integer, String> examples = new TreeMap<>();
     for (String topic : topics()) {
       int count = consumer.partitionsFor(topic, BROKER_TIMEOUT).size();
-      if (count == 0) {
-        throw new KafkaException("the broker does not know the topic " + topic + " yet");
+      if (count < partitions) {
+        // The topic was lost, and the leader repairs it. Only a poll would refresh the cached
+        // number.
+        count = consumer.listTopics(BROKER_TIMEOUT).getOrDefault(topic, List.of()).size();
+      }
+      if (count == 0 || count < partitions) {
+        throw new KafkaException("the broker does not know all partitions of " + topic + " yet");
       }
       examples.put(count, topic + " has " + count);
     }
@@ -246,10 +269,11 @@ final class GroupMember implements ConsumerRebalanceListener {
       Map<TopicPartition, OffsetAndMetadata> offsets = feed.offsets().toCommit();
       try {
         if (!offsets.isEmpty()) {
+          beforeCommit.get().await().atMost(BROKER_TIMEOUT);
           feed.keeper().commitSync(offsets, BROKER_TIMEOUT);
           feed.offsets().committed();
         }
-      } catch (KafkaException e) {
+      } catch (RuntimeException e) {
         LOG.debugf("offsets could not be committed: %s", e.getMessage());
       }
     }

@@ -50,6 +50,11 @@ final class HandledOffsets {
     handled.keySet().removeIf(partition -> numbers.contains(partition.partition()));
   }
 
+  void forget(TopicPartition partition) {
+    batches.remove(partition);
+    handled.remove(partition);
+  }
+
   /** A batch that failed holds its partition's offset back. */
   private void advance() {
     batches.forEach(

@@ -26,6 +26,7 @@ class KafkaContact implements Contact {
   /** A standby is in no group, so it gets answers only to its probes. */
   private static final Duration SILENCE_OF_A_STANDBY = Duration.ofSeconds(30);
 
+  private final RecordSampler sampler;
   private final Map<String, Object> client;
   private final Ownership ownership;
   private final TopicSetup topics;
@@ -39,7 +40,9 @@ class KafkaContact implements Contact {
       @Identifier("default-kafka-broker") Map<String, Object> client,
       Ownership ownership,
       TopicSetup topics,
-      Relay relay) {
+      Relay relay,
+      RecordSampler sampler) {
+    this.sampler = sampler;
     this.client = client;
     this.ownership = ownership;
     this.topics = topics;
@@ -65,6 +68,9 @@ class KafkaContact implements Contact {
     Duration silence = expectsAnswers ? SILENCE : SILENCE_OF_A_STANDBY;
     // The relay may lack one broker while the others answer. It cannot be made during the start.
     boolean relayWaits = ownership.isServing() && relay.trouble().isPresent();
+    if (answers.haveDisconnected() || relayWaits) {
+      sampler.suspectLoss();
+    }
     return System.nanoTime() - answeredAt > silence.toNanos() || relayWaits
         ? Set.of(KAFKA)
         : Set.of();

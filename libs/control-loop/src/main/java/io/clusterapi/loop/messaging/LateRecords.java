@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
@@ -46,24 +47,35 @@ final class LateRecords {
   /** Takes the next record of a partition, and answers {@link #hasRoom}. */
   boolean take(ConsumerRecord<String, byte[]> record) {
     read++;
-    TopicKey place;
-    long revision;
-    try {
-      place = new TopicKey(record.topic(), RecordKey.parse(record.key()));
-      revision = Long.parseLong(CloudEvents.text(record.headers(), Relay.REVISION_HEADER));
-    } catch (RuntimeException notOfARelay) {
+    Optional<Late> parsed = parse(record);
+    if (parsed.isEmpty()) {
       return hasRoom();
     }
+    TopicKey place = parsed.get().place();
+    long revision = parsed.get().revision();
     late.remove(place);
     if (source.equals(CloudEvents.text(record.headers(), "ce_source"))) {
       TopicPartition partition = new TopicPartition(record.topic(), record.partition());
       if (highest.merge(partition, revision, Math::max) == revision) {
         inOrder.put(place, revision);
       } else if (inOrder.getOrDefault(place, 0L) != revision) {
-        late.put(place, new Late(place, revision, record.value() == null));
+        late.put(place, parsed.get());
       }
     }
     return hasRoom();
+  }
+
+  /** Empty for a record that no relay wrote. */
+  static Optional<Late> parse(ConsumerRecord<String, byte[]> record) {
+    try {
+      return Optional.of(
+          new Late(
+              new TopicKey(record.topic(), RecordKey.parse(record.key())),
+              Long.parseLong(CloudEvents.text(record.headers(), Relay.REVISION_HEADER)),
+              record.value() == null));
+    } catch (RuntimeException notOfARelay) {
+      return Optional.empty();
+    }
   }
 
   boolean hasRoom() {

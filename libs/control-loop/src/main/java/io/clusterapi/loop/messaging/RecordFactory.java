@@ -12,6 +12,7 @@ import io.clusterapi.loop.persistence.StoredResource;
 import io.clusterapi.loop.plan.Published;
 import io.clusterapi.loop.plan.RecordMessages;
 import io.clusterapi.loop.plan.ServiceDefinition;
+import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.schemas.CloudEvents;
 import io.clusterapi.schemas.EventCodec;
@@ -121,6 +122,54 @@ final class RecordFactory {
     return Optional.of(
         new Outgoing(
             topic, key.toString(), null, position, event, Optional.empty(), Optional.empty()));
+  }
+
+  /**
+   * The tombstones of an earlier removal. If its key is in use again, only the deletion of another
+   * UID is repeated, for the sake of its dependants, and the present state follows at once.
+   *
+   * @param removal as {@code RepublishRows} reads it
+   * @param current the stored states, of other keys too
+   */
+  List<Outgoing> repeatRemoval(JournalEntry removal, List<JournalEntry> current) {
+    Optional<String> uid = Optional.of(removal.id()).filter(id -> !id.isEmpty());
+    Optional<JournalEntry> successor =
+        current.stream()
+            .filter(one -> one.key().equals(removal.key()) && one.topic().equals(removal.topic()))
+            .findFirst();
+    if (successor
+        .filter(
+            one -> uid.isEmpty() || !one.isResource() || one.resource().uid().equals(removal.id()))
+        .isPresent()) {
+      return List.of();
+    }
+    List<Outgoing> records = new ArrayList<>();
+    for (String topic :
+        removal.topic().isEmpty() ? topicsOfKind(removal.key().kind()) : List.of(removal.topic())) {
+      // A change of the key shares its revision with a state, whose id has a low number.
+      int part = uid.isEmpty() && removal.topic().isEmpty() ? 9 : records.size();
+      CloudEvents event = outgoing(removal, topic, removal.key(), null, "tombstone", part).event();
+      records.add(
+          new Outgoing(
+              topic,
+              removal.key().toString(),
+              null,
+              removal.revision(),
+              event,
+              Optional.empty(),
+              uid));
+    }
+    successor.ifPresent(entry -> records.addAll(records(entry)));
+    return records;
+  }
+
+  private List<String> topicsOfKind(String kind) {
+    Published<?> row =
+        published.values().stream()
+            .filter(one -> Kinds.of(one.type()).kind().equals(kind))
+            .findFirst()
+            .orElse(null);
+    return topics(row).stream().map(Topic::name).toList();
   }
 
   private List<Outgoing> state(JournalEntry entry) {

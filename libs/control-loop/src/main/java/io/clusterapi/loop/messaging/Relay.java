@@ -13,8 +13,8 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.Startup;
 import io.smallrye.mutiny.Uni;
-import io.smallrye.mutiny.subscription.UniEmitter;
 import io.smallrye.reactive.messaging.MutinyEmitter;
+import io.smallrye.reactive.messaging.OutgoingMessageMetadata;
 import io.smallrye.reactive.messaging.kafka.api.OutgoingKafkaRecordMetadata;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -29,6 +29,8 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.SerializationException;
@@ -63,6 +65,7 @@ public class Relay implements HealthIndicator {
   /** Header with the UID of an object that was deleted, on its tombstones. */
   static final String DELETED_UID_HEADER = "capi-deleted-uid";
 
+  private final RecordSampler sampler;
   private final Journal journal;
   private final PublishedRows rows;
   private final Leadership leadership;
@@ -85,9 +88,7 @@ public class Relay implements HealthIndicator {
   private volatile boolean complained;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
-  private final Queue<Correction> corrections = new ConcurrentLinkedQueue<>();
-
-  private record Correction(List<LateRecords.Late> late, UniEmitter<? super Void> done) {}
+  private final Queue<Uni<?>> tasks = new ConcurrentLinkedQueue<>();
 
   public Relay(
       Journal journal,
@@ -98,7 +99,9 @@ public class Relay implements HealthIndicator {
       @Channel(CHANNEL) @OnOverflow(OnOverflow.Strategy.UNBOUNDED_BUFFER)
           MutinyEmitter<byte[]> emitter,
       Vertx vertx,
-      MeterRegistry metrics) {
+      MeterRegistry metrics,
+      RecordSampler sampler) {
+    this.sampler = sampler;
     this.journal = journal;
     this.rows = rows;
     this.leadership = leadership;
@@ -143,7 +146,7 @@ public class Relay implements HealthIndicator {
     }
     return Uni.createFrom()
         .completionStage(ended)
-        .chain(() -> sent > saved ? journal.relayed(sent) : Uni.createFrom().voidItem());
+        .chain(() -> sent > saved ? sampler.saveWithPosition(sent) : Uni.createFrom().voidItem());
   }
 
   @Override
@@ -179,7 +182,7 @@ public class Relay implements HealthIndicator {
     int limit = complained ? 1 : CHUNK;
     leadership
         .held()
-        .chain(this::sendCorrections)
+        .chain(this::runTask)
         .chain(() -> journal.after(sent, limit))
         .flatMap(entries -> publish(entries).replaceWith(entries))
         .subscribe()
@@ -188,28 +191,72 @@ public class Relay implements HealthIndicator {
 
   /** Publishes the current state of these keys between two chunks, where their record is stale. */
   Uni<Void> correct(List<LateRecords.Late> late) {
+    return betweenChunks(
+        () ->
+            rows.current(late.stream().map(LateRecords.Late::place).toList(), sent)
+                .chain(current -> sendAll(findCorrections(late, current))));
+  }
+
+  /** Runs a task while no chunk is under way. Its failure does not hold up the journal. */
+  <T> Uni<T> betweenChunks(Supplier<Uni<? extends T>> task) {
     return Uni.createFrom()
         .emitter(
             done -> {
-              corrections.add(new Correction(late, done));
+              Uni<?> queued =
+                  Uni.createFrom()
+                      .<T>deferred(task)
+                      .invoke(done::complete)
+                      .onFailure()
+                      .invoke(done::fail)
+                      .onFailure()
+                      .recoverWithNull();
+              done.onTermination(() -> tasks.remove(queued));
+              tasks.add(queued);
               wake();
             });
   }
 
-  /** A failure goes to the caller of {@link #correct}, and does not hold up the journal. */
-  private Uni<Void> sendCorrections() {
-    Correction next = corrections.poll();
+  private Uni<Void> runTask() {
+    Uni<?> next = tasks.poll();
     if (next == null) {
       return Uni.createFrom().voidItem();
     }
-    return rows.current(next.late().stream().map(LateRecords.Late::place).toList(), sent)
-        .chain(current -> sendAll(findCorrections(next.late(), current)))
-        .invoke(() -> next.done().complete(null))
-        .onFailure()
-        .invoke(next.done()::fail)
-        .onFailure()
-        .recoverWithNull()
-        .chain(leadership::held);
+    if (!tasks.isEmpty()) {
+      again = true;
+    }
+    return next.chain(leadership::held);
+  }
+
+  /** For a task between chunks: publishes all commits so far, and answers the position. */
+  Uni<Long> publishCommitted() {
+    return journal.positions().map(positions -> positions[0]).call(this::publishUpTo);
+  }
+
+  /**
+   * For a task between chunks: publishes the journal up to a committed revision, and no further.
+   */
+  Uni<Void> publishUpTo(long revision) {
+    if (sent >= revision) {
+      return Uni.createFrom().voidItem();
+    }
+    // From the table: this process may not have heard of the commit yet.
+    return leadership
+        .held()
+        .chain(() -> journal.stored(sent, CHUNK))
+        .map(entries -> entries.stream().filter(entry -> entry.revision() <= revision).toList())
+        .chain(
+            entries ->
+                entries.isEmpty()
+                    ? Uni.createFrom().voidItem()
+                    : publish(entries)
+                        .invoke(() -> moveBehind(entries))
+                        .chain(() -> publishUpTo(revision)));
+  }
+
+  private void moveBehind(List<JournalEntry> entries) {
+    sent = entries.get(entries.size() - 1).revision();
+    entries.forEach(JournalEntry::pack);
+    saveBehind();
   }
 
   private List<Outgoing> findCorrections(List<LateRecords.Late> late, List<JournalEntry> current) {
@@ -227,11 +274,11 @@ public class Relay implements HealthIndicator {
     return records;
   }
 
-  private Uni<Void> publish(List<JournalEntry> entries) {
+  Uni<Void> publish(List<JournalEntry> entries) {
     return sendAll(entries.stream().flatMap(entry -> records(entry).stream()).toList());
   }
 
-  private Uni<Void> sendAll(List<Outgoing> records) {
+  Uni<Void> sendAll(List<Outgoing> records) {
     List<Uni<Void>> sends = new ArrayList<>();
     for (Outgoing record : records) {
       sends.add(send(record).onFailure(Relay::isRefused).recoverWithUni(e -> skip(record, e)));
@@ -285,14 +332,19 @@ public class Relay implements HealthIndicator {
   }
 
   private Uni<Void> send(Outgoing record, RecordHeaders headers) {
-    return emitter.sendMessage(
-        Message.of(record.value())
-            .addMetadata(
-                OutgoingKafkaRecordMetadata.<String>builder()
-                    .withTopic(record.topic())
-                    .withKey(record.key())
-                    .withHeaders(headers)
-                    .build()));
+    OutgoingMessageMetadata<RecordMetadata> stored = new OutgoingMessageMetadata<>();
+    return emitter
+        .sendMessage(
+            Message.of(record.value())
+                .addMetadata(stored)
+                .addMetadata(
+                    OutgoingKafkaRecordMetadata.<String>builder()
+                        .withTopic(record.topic())
+                        .withKey(record.key())
+                        .withPartition(topics.choosePartition(record.topic(), record.key()))
+                        .withHeaders(headers)
+                        .build()))
+        .invoke(() -> sampler.noteWritten(stored.getResult(), record.key()));
   }
 
   private static RecordHeader header(String name, String value) {
@@ -306,9 +358,7 @@ public class Relay implements HealthIndicator {
       LOG.info("Kafka accepts records again; catching up");
     }
     if (!entries.isEmpty()) {
-      sent = entries.get(entries.size() - 1).revision();
-      entries.forEach(JournalEntry::pack);
-      saveBehind();
+      moveBehind(entries);
     }
     progress.advance(() -> again || entries.size() == CHUNK);
     if (stopped) {
@@ -326,6 +376,7 @@ public class Relay implements HealthIndicator {
   }
 
   private void failed(Throwable failure) {
+    sampler.suspectLoss();
     if (!complained) {
       complained = true;
       LOG.warnf(
@@ -348,8 +399,8 @@ public class Relay implements HealthIndicator {
         SAVE_BEHIND_MS,
         timer -> {
           long position = sent;
-          journal
-              .relayed(position)
+          sampler
+              .saveWithPosition(position)
               .subscribe()
               .with(
                   done -> {

@@ -9,12 +9,15 @@ import io.clusterapi.schemas.WrongSetting;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.kafka.KafkaClientMetrics;
 import io.smallrye.common.annotation.Identifier;
+import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.CloseOptions;
@@ -43,6 +46,8 @@ public class ReplicaConsumer implements HealthIndicator {
   /** A partition that is resumed waits for the fetch under way. */
   private static final int FETCH_WAIT_MILLIS = 1000;
 
+  private final ConsumerRewinds rewinds;
+  private final RecordSampler sampler;
   private final Map<String, Object> client;
   private final Config config;
   private final ServiceDefinition definition;
@@ -69,7 +74,11 @@ public class ReplicaConsumer implements HealthIndicator {
       KafkaContact contact,
       StatesConsumer states,
       CommandsConsumer commands,
-      MeterRegistry metrics) {
+      MeterRegistry metrics,
+      RecordSampler sampler,
+      ConsumerRewinds rewinds) {
+    this.rewinds = rewinds;
+    this.sampler = sampler;
     this.client = client;
     this.config = config;
     this.definition = definition;
@@ -135,7 +144,8 @@ public class ReplicaConsumer implements HealthIndicator {
                     namesOf(definition.commandTopics()),
                     keeper,
                     commands::consumeInOrder,
-                    new HandledOffsets())));
+                    new HandledOffsets()),
+                sampler::save));
       } finally {
         consumer.close(CloseOptions.timeout(LEAVE));
       }
@@ -143,13 +153,19 @@ public class ReplicaConsumer implements HealthIndicator {
   }
 
   private void poll(GroupMember member) {
+    Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+    rewinds.register(
+        toStart ->
+            Uni.createFrom().item(() -> member.rewind(toStart)).runSubscriptionOn(tasks::add));
     // The first calls of a cold client may time out.
     long warnFrom = System.nanoTime() + WARN_EVERY.toNanos();
     while (!stopped) {
       try {
+        Optional.ofNullable(tasks.poll()).ifPresent(Runnable::run);
         member.step();
         progress.advance(() -> !stopped);
       } catch (KafkaException e) {
+        sampler.suspectLoss();
         if (System.nanoTime() - warnFrom >= 0) {
           warnFrom = System.nanoTime() + WARN_EVERY.toNanos();
           LOG.warnf("this replica waits for its consumer group: %s", e.getMessage());

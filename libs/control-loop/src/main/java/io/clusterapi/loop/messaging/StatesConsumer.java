@@ -46,6 +46,7 @@ public class StatesConsumer implements HealthIndicator {
   /** States that no planner reads wait this long for the statement of another state. */
   private static final long UNREAD_WAIT_MS = 1000;
 
+  private final RecordSampler sampler;
   private final ReceivedStates states;
   private final Intake queue;
   private final DeadLetters deadLetters;
@@ -70,7 +71,9 @@ public class StatesConsumer implements HealthIndicator {
       ServiceDefinition definition,
       SchemaLearning schemas,
       Ownership ownership,
-      CredentialNotices notices) {
+      CredentialNotices notices,
+      RecordSampler sampler) {
+    this.sampler = sampler;
     this.notices = notices;
     this.schemas = schemas;
     this.ownership = ownership;
@@ -115,6 +118,7 @@ public class StatesConsumer implements HealthIndicator {
   }
 
   private Uni<Void> take(ConsumerRecords<String, byte[]> records, boolean mayWait) {
+    sampler.noteRead(records);
     List<Read> read = new ArrayList<>(records.count());
     List<Uni<Void>> unreadable = new ArrayList<>();
     for (ConsumerRecord<String, byte[]> record : records) {

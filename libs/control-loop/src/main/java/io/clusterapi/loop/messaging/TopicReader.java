@@ -1,16 +1,23 @@
 package io.clusterapi.loop.messaging;
 
+import io.clusterapi.loop.persistence.recovery.RecordSample;
+import io.clusterapi.schemas.TopicCreation;
 import io.smallrye.common.annotation.Identifier;
 import jakarta.inject.Singleton;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -20,6 +27,17 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 public class TopicReader {
   private static final Duration POLL = Duration.ofMillis(100);
   private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+  /** A seek discards the fetched records, so it pays only over this many. */
+  private static final int SHORTEST_SEEK = 200;
+
+  /**
+   * What Kafka has at one moment.
+   *
+   * @param ends the end offset of each existing partition of the project's topics
+   * @param found the records that were asked for, unless they are lost, compacted or expired
+   */
+  public record Inspection(Map<TopicPartition, Long> ends, List<RecordSample> found) {}
 
   private final Map<String, Object> settings;
 
@@ -71,5 +89,75 @@ public class TopicReader {
       partitions.forEach(partition -> next.put(partition, consumer.position(partition)));
       return next;
     }
+  }
+
+  /**
+   * Reads the records at the offsets of samples, and the last record of each partition of some
+   * topics. Blocks.
+   *
+   * @throws KafkaException if Kafka does not answer, or a log shrinks meanwhile
+   */
+  public Inspection inspect(Set<String> lastOf, List<RecordSample> samples) {
+    Map<String, Object> sparse = new HashMap<>(settings);
+    sparse.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none");
+    sparse.put(ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG, 1 << 17);
+    try (KafkaConsumer<String, byte[]> consumer =
+        new KafkaConsumer<>(sparse, new StringDeserializer(), new ByteArrayDeserializer())) {
+      Set<String> names = TopicCreation.settingsByTopic().keySet();
+      List<TopicPartition> partitions =
+          consumer.listTopics().values().stream()
+              .flatMap(List::stream)
+              .filter(partition -> names.contains(partition.topic()))
+              .map(partition -> new TopicPartition(partition.topic(), partition.partition()))
+              .toList();
+      consumer.assign(partitions);
+      Map<TopicPartition, Long> starts = consumer.beginningOffsets(partitions);
+      Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
+      Map<TopicPartition, NavigableSet<Long>> wanted = new HashMap<>();
+      BiConsumer<TopicPartition, Long> want =
+          (partition, offset) -> {
+            if (ends.containsKey(partition)
+                && offset >= starts.get(partition)
+                && offset < ends.get(partition)) {
+              wanted.computeIfAbsent(partition, absent -> new TreeSet<>()).add(offset);
+            }
+          };
+      samples.forEach(sample -> want.accept(sample.partition(), sample.offset()));
+      partitions.stream()
+          .filter(one -> lastOf.contains(one.topic()))
+          .forEach(one -> want.accept(one, ends.get(one) - 1));
+      return new Inspection(ends, readAt(consumer, wanted));
+    }
+  }
+
+  private static List<RecordSample> readAt(
+      KafkaConsumer<String, byte[]> consumer, Map<TopicPartition, NavigableSet<Long>> wanted) {
+    List<RecordSample> found = new ArrayList<>();
+    consumer.assign(wanted.keySet());
+    wanted.forEach((partition, offsets) -> consumer.seek(partition, offsets.first()));
+    long lastRecord = System.nanoTime();
+    while (!wanted.isEmpty()) {
+      if (System.nanoTime() - lastRecord > PATIENCE.toNanos()) {
+        throw new KafkaException("Kafka delivers no records of " + wanted.keySet());
+      }
+      for (ConsumerRecord<String, byte[]> record : consumer.poll(POLL)) {
+        lastRecord = System.nanoTime();
+        RecordSample sample = RecordSample.of(record);
+        if (wanted.get(sample.partition()).contains(sample.offset())) {
+          found.add(sample);
+        }
+      }
+      for (TopicPartition partition : List.copyOf(wanted.keySet())) {
+        long position = consumer.position(partition);
+        Long next = wanted.get(partition).ceiling(position);
+        if (next == null) {
+          wanted.remove(partition);
+          consumer.pause(List.of(partition));
+        } else if (next - position > SHORTEST_SEEK) {
+          consumer.seek(partition, next);
+        }
+      }
+    }
+    return found;
   }
 }

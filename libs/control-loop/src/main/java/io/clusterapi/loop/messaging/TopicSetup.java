@@ -1,6 +1,8 @@
 package io.clusterapi.loop.messaging;
 
 import io.clusterapi.failure.ServerWait;
+import io.clusterapi.schemas.RecordKey;
+import io.clusterapi.schemas.TopicCreation;
 import io.clusterapi.schemas.WrongSetting;
 import io.clusterapi.schemas.kafka.KafkaSetup;
 import io.quarkus.runtime.Quarkus;
@@ -9,13 +11,17 @@ import io.smallrye.common.annotation.Identifier;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import org.apache.kafka.common.TopicPartition;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.logging.Logger;
 
@@ -35,6 +41,9 @@ public class TopicSetup {
   private final CompletableFuture<Void> done = new CompletableFuture<>();
   private volatile CompletableFuture<Void> placesFree = CompletableFuture.completedFuture(null);
   private volatile boolean stopped;
+
+  /** The most partitions that this process has seen each topic have. */
+  private final Map<String, Integer> partitionCounts = new ConcurrentHashMap<>();
 
   /**
    * @param partitions {@code capi.kafka.partitions}: partitions of each topic that this service
@@ -101,8 +110,35 @@ public class TopicSetup {
   }
 
   /** Ends when the topics are as they have to be. */
-  CompletionStage<Void> done() {
+  public CompletionStage<Void> done() {
     return done.minimalCompletionStage();
+  }
+
+  /** Notes the existing partitions. Answers whether no topic is missing or has shrunk. */
+  public boolean notePartitions(Set<TopicPartition> existing) {
+    Map<String, Integer> counts = new HashMap<>();
+    existing.forEach(partition -> counts.merge(partition.topic(), 1, Integer::sum));
+    counts.forEach((topic, count) -> partitionCounts.merge(topic, count, Math::max));
+    return counts.equals(partitionCounts)
+        && counts.keySet().containsAll(TopicCreation.settingsByTopic().keySet());
+  }
+
+  /**
+   * Creates lost topics as they were, and corrects those that a broker has created instead. Blocks.
+   *
+   * @throws WrongSetting if Kafka does not permit that
+   */
+  public void repair(Duration timeout) throws TimeoutException, InterruptedException {
+    setup.repair(Map.copyOf(partitionCounts), timeout);
+  }
+
+  /**
+   * The partition of a key; -1 leaves it to the producer. The producer alone would also use a topic
+   * that a broker has created with too few partitions, and the key would end up in two of them.
+   */
+  int choosePartition(String topic, String key) {
+    Integer count = partitionCounts.get(topic);
+    return count == null ? -1 : RecordKey.partition(key, count);
   }
 
   private void attempt(Duration timeout, BooleanSupplier leads) throws TimeoutException {

@@ -110,7 +110,8 @@ public class ServiceMoves implements MoveParticipant {
   @Override
   public boolean consume(String id) {
     Move move = known(id);
-    return move.ended() || backlog.isEmpty(Set.copyOf(move.namespaces()), WAIT);
+    return move.ended()
+        || (backlog.isEmpty(Set.copyOf(move.namespaces()), WAIT) && !fence.hasStaleViews());
   }
 
   @Override

@@ -20,6 +20,7 @@ public class Fence {
   private volatile Move move;
   private volatile Set<String> namespaces = Set.of();
   private volatile boolean closed;
+  private volatile boolean stale;
   private volatile Set<ClusterName> held = Set.of();
 
   /** A write to a namespace that moves. */
@@ -72,11 +73,20 @@ public class Fence {
   }
 
   public boolean stopsActs(ClusterKey key) {
-    return stopsActs(key.namespace()) || covers(held, key);
+    return stale || stopsActs(key.namespace()) || covers(held, key);
   }
 
   public boolean stopsPlanning(ClusterKey key) {
-    return (closed && stopsActs(key.namespace())) || covers(held, key);
+    return stale || (closed && stopsActs(key.namespace())) || covers(held, key);
+  }
+
+  /** Whether the views may lack records that Kafka has lost. All clusters then wait (ADR 0083). */
+  public boolean hasStaleViews() {
+    return stale;
+  }
+
+  public void setStaleViews(boolean stale) {
+    this.stale = stale;
   }
 
   /** The clusters that wait for their release. */

@@ -182,7 +182,8 @@ public class Journal {
     return inMemory.isPresent() ? Uni.createFrom().item(inMemory.get()) : stored(revision, limit);
   }
 
-  private Uni<List<JournalEntry>> stored(long revision, int limit) {
+  /** As {@link #after}, but always from the table. */
+  public Uni<List<JournalEntry>> stored(long revision, int limit) {
     return pool.preparedQuery(
             "select " + COLUMNS + " from journal where revision > $1 order by revision limit $2")
         .execute(Tuple.of(revision, limit))
@@ -240,13 +241,6 @@ public class Journal {
         .execute()
         .map(rows -> rows.iterator().next())
         .map(row -> new long[] {row.getLong(0), row.getLong(1)});
-  }
-
-  /** Stores the position up to which the relay has sent. */
-  public Uni<Void> relayed(long position) {
-    return pool.preparedQuery("update relay set position = $1 where position < $1")
-        .execute(Tuple.of(position))
-        .replaceWithVoid();
   }
 
   /**

@@ -33,6 +33,16 @@ public class PublishedRows {
       """
           .formatted(Journal.COLUMNS, JournalEntry.DESIRED | JournalEntry.OBSERVED);
 
+  private static final String ABSENT =
+      """
+      select n::int from unnest($1::text[], $2::text[], $3::text[], $4::text[], $5::text[])
+        with ordinality as w(namespace, cluster, name, kind, topic, n)
+      where not exists (select from resource r
+          where (r.namespace, r.cluster, r.name, split_part(r.kind, '.', 1)) = (w.namespace, w.cluster, w.name, w.kind))
+        and not exists (select from view v
+          where (v.namespace, v.cluster, v.topic, v.kind, v.name) = (w.namespace, w.cluster, w.topic, w.kind, w.name))
+      """;
+
   private static final String SAVE =
       """
       insert into topic_checkpoint (topic, number, next_offset, revision)
@@ -74,6 +84,19 @@ public class PublishedRows {
                 texts(keys, TopicKey::topic)))
         .call(new SchemaTable(pool)::learnPayloads)
         .map(rows -> list(rows, row -> journal.entry(row, false)));
+  }
+
+  /** Those of these keys for which nothing is stored. */
+  public Uni<List<TopicKey>> findAbsent(List<TopicKey> keys) {
+    return pool.preparedQuery(ABSENT)
+        .execute(
+            Tuple.of(
+                texts(keys, one -> one.key().namespace()),
+                texts(keys, one -> one.key().cluster()),
+                texts(keys, one -> one.key().name()),
+                texts(keys, one -> one.key().kind()),
+                texts(keys, TopicKey::topic)))
+        .map(rows -> list(rows, row -> keys.get(row.getInteger(0) - 1)));
   }
 
   /** The topics of the journal's states that are no API objects. */

@@ -9,6 +9,7 @@ import io.clusterapi.loop.messaging.TopicCheck;
 import io.clusterapi.loop.persistence.Journal;
 import io.clusterapi.loop.persistence.seal.Resealing;
 import io.clusterapi.loop.plan.ServiceDefinition;
+import io.clusterapi.loop.recovery.KafkaRecovery;
 import io.clusterapi.model.Kinds;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.vertx.core.Vertx;
@@ -28,6 +29,7 @@ class Leader {
   private static final Duration PRUNE_EVERY = Duration.ofMinutes(5);
   private static final Duration LOOK_AT_KEYS_EVERY = Duration.ofSeconds(5);
 
+  private final KafkaRecovery recovery;
   private final ServiceDefinition definition;
   private final Leadership leadership;
   private final LeaderAddress address;
@@ -49,7 +51,9 @@ class Leader {
       TopicCheck topicCheck,
       HistoryRelay history,
       Consumers consumers,
-      Vertx vertx) {
+      Vertx vertx,
+      KafkaRecovery recovery) {
+    this.recovery = recovery;
     this.definition = definition;
     this.leadership = leadership;
     this.address = address;
@@ -76,6 +80,7 @@ class Leader {
     }
     leadership.setServing(true);
     consumers.lead();
+    recovery.lead();
     LOG.infof("%s is up at revision %d, and leads", definition.name(), positions[0]);
   }
 

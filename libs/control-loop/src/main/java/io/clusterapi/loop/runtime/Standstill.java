@@ -7,6 +7,7 @@ import io.clusterapi.loop.persistence.JournalEntry;
 import io.clusterapi.loop.persistence.move.MoveRounds;
 import io.clusterapi.loop.persistence.move.MoveRows;
 import io.clusterapi.loop.plan.ClusterKey;
+import io.clusterapi.loop.recovery.KafkaRecovery;
 import io.clusterapi.loop.runtime.snapshot.ClusterStates;
 import io.clusterapi.model.move.ClusterName;
 import io.clusterapi.model.move.HeldCluster;
@@ -43,6 +44,7 @@ public class Standstill {
 
   private static final Duration LOOK_AGAIN = Duration.ofMillis(25);
 
+  private final KafkaRecovery recovery;
   private final MoveRounds rounds;
   private final Commits commits;
   private final Fence fence;
@@ -64,7 +66,9 @@ public class Standstill {
       OperationRunner operations,
       @All List<WatchRequestListener> listeners,
       Commits commits,
-      MeterRegistry metrics) {
+      MeterRegistry metrics,
+      KafkaRecovery recovery) {
+    this.recovery = recovery;
     this.rounds = rounds;
     this.commits = commits;
     this.fence = fence;
@@ -115,6 +119,7 @@ public class Standstill {
    * @return false if calls are still under way
    */
   boolean align(long round) {
+    alignRecovery();
     Optional<Move> open = moves.open().await().atMost(PATIENCE);
     // Read after the move: a restore stores them before it ends.
     alignHeld();
@@ -129,6 +134,17 @@ public class Standstill {
     }
     alignedRound = round;
     return true;
+  }
+
+  /** Follows a recovery of Kafka, and plans all clusters when it has finished. */
+  private void alignRecovery() {
+    if (!recovery.follow() && fence.hasStaleViews()) {
+      Set<ClusterKey> keys = new LinkedHashSet<>(rows.keys().await().atMost(PATIENCE));
+      fence.setStaleViews(false);
+      keys.addAll(clusters.inMemory());
+      keys.forEach(queue::replan);
+      LOG.info("Kafka is rebuilt; the clusters are reconciled again");
+    }
   }
 
   /** Follows the stored holds, and plans the clusters that were released. */

@@ -42,7 +42,8 @@ public final class GroupPeer implements AutoCloseable {
                   namesOf(service.commandTopics()),
                   keeper,
                   records -> note(records).chain(() -> Uni.createFrom().nothing()),
-                  new HandledOffsets()));
+                  new HandledOffsets()),
+              () -> Uni.createFrom().voidItem());
       while (!stopped) {
         try {
           member.step();

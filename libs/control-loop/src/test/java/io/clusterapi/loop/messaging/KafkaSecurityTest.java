@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterapi.embedded.ClientListener;
 import io.clusterapi.embedded.EmbeddedKafka;
 import io.clusterapi.embedded.KafkaSettings;
+import io.clusterapi.embedded.test.Patience;
 import io.clusterapi.embedded.test.TestAuthority;
 import io.clusterapi.schemas.Topics;
 import io.clusterapi.schemas.WrongSetting;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -88,13 +90,34 @@ class KafkaSecurityTest {
   }
 
   @Test
-  void topicsThatWouldLoseStatesAreRefused() throws Exception {
+  void topicsThatWouldLoseStatesAreCorrectedOrRefused() throws Exception {
     String topic = Topics.MACHINE_OBSERVED.name();
     try (Admin admin = Admin.create(new HashMap<>(properties(Map.of())))) {
       setUp(Map.of(), -1);
       admin.deleteTopics(List.of(topic)).all().get();
       // As a client's first record makes it.
       admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1))).all().get();
+      Patience.await().until(() -> admin.listTopics().names().get().contains(topic));
+      setUp(Map.of(), -1);
+      ConfigResource settings = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+      assertThat(
+              admin
+                  .describeConfigs(List.of(settings))
+                  .all()
+                  .get()
+                  .get(settings)
+                  .get("cleanup.policy")
+                  .value())
+          .isEqualTo("compact");
+
+      // A policy that somebody has chosen stays.
+      admin.deleteTopics(List.of(topic)).all().get();
+      admin
+          .createTopics(
+              List.of(
+                  new NewTopic(topic, 1, (short) 1).configs(Map.of("cleanup.policy", "delete"))))
+          .all()
+          .get();
 
       try {
         assertThatThrownBy(() -> setUp(Map.of(), -1))

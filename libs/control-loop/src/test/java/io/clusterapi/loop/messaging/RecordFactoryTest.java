@@ -139,6 +139,36 @@ class RecordFactoryTest {
         .isEqualTo("a: Invalid value: [hidden]: must be text");
   }
 
+  @Test
+  void aRepeatedDeletionEqualsTheOriginalAndNeverEndsALiveObject() {
+    String object = "{\"metadata\":{}}";
+    List<JournalEntry> live = List.of(entry(object, null));
+
+    assertThat(factory.repeatRemoval(removal(UID), List.of()))
+        .isEqualTo(factory.records(entry(JournalEntry.Change.DELETED, object, null)));
+    assertThat(factory.repeatRemoval(removal("predecessor"), live))
+        .extracting(record -> record.value() == null)
+        .containsExactly(true, false);
+    assertThat(factory.repeatRemoval(removal(UID), live)).as("it was restored").isEmpty();
+    assertThat(factory.repeatRemoval(removal(""), live)).as("it has moved back").isEmpty();
+  }
+
+  private static JournalEntry removal(String uid) {
+    return new JournalEntry(
+        7,
+        JournalEntry.Change.RETRACTED,
+        null,
+        null,
+        null,
+        "",
+        new RecordKey("default", "c", "Secret", "s"),
+        null,
+        uid,
+        List.of(),
+        0,
+        Instant.EPOCH);
+  }
+
   private static ServiceDefinition publishing(Published<?> row) {
     return new ServiceDefinition() {
       @Override

@@ -1,13 +1,16 @@
 package io.clusterapi.loop.messaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterapi.embedded.test.EmbeddedServers;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -19,6 +22,25 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(EmbeddedServers.class)
 class TopicReaderTest {
+  @Test
+  void theLocalBrokerCreatesNoTopicOfTheProjectForAFirstRecord() throws Exception {
+    Map<String, Object> client = Map.of("bootstrap.servers", EmbeddedServers.addresses().kafka());
+    Map<String, Object> impatient = new HashMap<>(client);
+    impatient.put("max.block.ms", 1000);
+    try (var first =
+            new KafkaProducer<>(impatient, new StringSerializer(), new StringSerializer());
+        var second = new KafkaProducer<>(client, new StringSerializer(), new StringSerializer());
+        Admin admin = Admin.create(client)) {
+      assertThatThrownBy(
+              () -> first.send(new ProducerRecord<>("capi.lost.desired.v1", "value")).get())
+          .isInstanceOf(ExecutionException.class);
+      second.send(new ProducerRecord<>("of-a-script", "value")).get();
+      assertThat(admin.listTopics().names().get())
+          .contains("of-a-script")
+          .doesNotContain("capi.lost.desired.v1");
+    }
+  }
+
   @Test
   void itGoesOnFromAnOffsetAndBeginsAgainInATopicThatWasMadeAnew() throws Exception {
     Map<String, Object> client = Map.of("bootstrap.servers", EmbeddedServers.addresses().kafka());

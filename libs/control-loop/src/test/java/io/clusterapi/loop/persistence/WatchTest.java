@@ -120,7 +120,7 @@ class WatchTest {
       assertThat(left).containsExactly(newest - 2, newest - 1, newest);
       assertThat(get(journal.oldest())).isEqualTo(newest - 3);
     } finally {
-      get(journal.relayed(newest));
+      get(pool.query("update relay set position = " + newest).execute());
     }
   }
 

@@ -99,7 +99,7 @@ public final class HoldWatch implements WatchRequestListener {
               Instant.parse(found.get().object().at("/metadata/deletionTimestamp").asText()),
               clock.instant());
       // A move may bring an identity before its users, which are in other namespaces.
-      return fence.move().isPresent()
+      return fence.move().isPresent() || fence.hasStaleViews()
           ? Uni.createFrom().voidItem()
           : guard.review(found.get(), age);
     }

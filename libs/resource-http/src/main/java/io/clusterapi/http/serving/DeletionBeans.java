@@ -1,11 +1,13 @@
 package io.clusterapi.http.serving;
 
+import io.clusterapi.events.Meta;
 import io.clusterapi.events.ResourceChanged;
 import io.clusterapi.http.InternalCall;
 import io.clusterapi.http.ServiceClient;
 import io.clusterapi.http.deletion.CredentialUsers;
 import io.clusterapi.http.deletion.DeletionGuard;
 import io.clusterapi.http.deletion.HoldWatch;
+import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.loop.persistence.ClusterRows;
 import io.clusterapi.loop.persistence.Fence;
 import io.clusterapi.loop.persistence.ResourceStore;
@@ -47,6 +49,17 @@ class DeletionBeans {
         () -> rows.read(ClusterKey.shared(""), Set.of()).map(DeletionBeans::namespaceLabels));
   }
 
+  /** A stale view may lack the Cluster, or the protection that forbids a deletion. */
+  private static Uni<List<Meta>> readClusters(ClusterKey key, ClusterRows rows, Fence fence) {
+    return fence.hasStaleViews()
+        ? Uni.createFrom()
+            .failure(
+                ApiFailure.unavailable(
+                    5,
+                    "Kafka is being rebuilt from the database, so this service cannot tell whether a Cluster protects the object. Try again when clusterctl republish --status says that it has finished"))
+        : rows.readPublishedClusters(key);
+  }
+
   private static Map<String, Map<String, String>> namespaceLabels(ClusterRows.Rows rows) {
     Map<String, Map<String, String>> labels = new HashMap<>();
     for (ClusterRows.ViewRow view : rows.views()) {
@@ -63,11 +76,12 @@ class DeletionBeans {
       ServiceDefinition service,
       ResourceStore store,
       ClusterRows rows,
+      Fence fence,
       CredentialUsers own,
       Instance<ServiceClient> client) {
     return new DeletionGuard(
         store,
-        rows::readPublishedClusters,
+        key -> readClusters(key, rows, fence),
         (provider, used) ->
             provider.equals(service.owner().id())
                 ? own.find(used)

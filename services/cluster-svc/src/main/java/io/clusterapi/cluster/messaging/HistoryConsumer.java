@@ -8,6 +8,7 @@ import io.clusterapi.failure.HealthIndicator;
 import io.clusterapi.loop.leadership.Leadership;
 import io.clusterapi.loop.messaging.DeadLetters;
 import io.clusterapi.loop.messaging.Progress;
+import io.clusterapi.loop.messaging.RecordSampler;
 import io.clusterapi.loop.messaging.SchemaLearning;
 import io.clusterapi.loop.persistence.Refusals;
 import io.clusterapi.schemas.EventCodec;
@@ -48,6 +49,7 @@ public class HistoryConsumer implements HealthIndicator {
 
   private record Read(ConsumerRecord<String, byte[]> record, Change change) {}
 
+  private final RecordSampler sampler;
   private final HistoryWriter writer;
   private final Retention retention;
   private final DeadLetters deadLetters;
@@ -70,7 +72,9 @@ public class HistoryConsumer implements HealthIndicator {
       DeadLetters deadLetters,
       Leadership leadership,
       SchemaLearning schemas,
-      Clock clock) {
+      Clock clock,
+      RecordSampler sampler) {
+    this.sampler = sampler;
     this.schemas = schemas;
     this.writer = writer;
     this.retention = retention;
@@ -107,6 +111,7 @@ public class HistoryConsumer implements HealthIndicator {
   }
 
   private Uni<Void> readAndStore(ConsumerRecords<String, byte[]> records) {
+    sampler.noteRead(records);
     List<Read> batch = new ArrayList<>();
     List<Uni<Void>> steps = new ArrayList<>();
     for (ConsumerRecord<String, byte[]> record : records) {
