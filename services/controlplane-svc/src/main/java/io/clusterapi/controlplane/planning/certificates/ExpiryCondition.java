@@ -63,7 +63,8 @@ final class ExpiryCondition {
     String subject = "The certificates of Machine " + machine.name();
     Optional<Instant> recorded = CertificateExpiry.recorded(machine);
     if (recorded.filter(this::hasCome).isPresent()) {
-      expired.add("%s, as last read, expired at %s".formatted(subject, recorded.get()));
+      String hint = isPaused() ? ". A paused control plane does not notice a renewal" : "";
+      expired.add("%s, as last read, expired at %s%s".formatted(subject, recorded.get(), hint));
       return;
     }
     recorded
@@ -80,7 +81,7 @@ final class ExpiryCondition {
     if (RenewalSchedule.isManual(scope.object())) {
       return "Renew them yourself, because %s is manual".formatted(CertificateRenewal.ANNOTATION);
     }
-    if (Conditions.isTrue(status.conditions, "Paused")) {
+    if (isPaused()) {
       return "Resume the cluster, because a paused control plane renews nothing";
     }
     Optional<Instant> due = RenewalSchedule.due(scope.object(), machine).filter(expiry::isAfter);
@@ -90,6 +91,10 @@ final class ExpiryCondition {
     return CertificateExpiry.overridden(machine).isPresent()
         ? "Correct or remove the Machine's annotation " + CertificateRenewal.EXPIRY
         : "Renew them yourself, because their validity is too short for an automatic replacement";
+  }
+
+  private boolean isPaused() {
+    return Conditions.isTrue(status.conditions, "Paused");
   }
 
   private boolean isNear(Instant expiry) {

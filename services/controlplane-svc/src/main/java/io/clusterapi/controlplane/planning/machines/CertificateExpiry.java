@@ -89,14 +89,15 @@ public final class CertificateExpiry {
     Map<String, String> checks = new TreeMap<>();
     Set<String> readable = new HashSet<>();
     for (ControlPlaneMachine machine : scope.machines()) {
-      if (scope.isLeaving(machine) || machine.nodeName().isEmpty() || machine.config().isEmpty()) {
-        continue;
-      }
       Instant checked = checkedAt(machine, scope.memory());
-      if (scope.connected()) {
+      if (isReadable(machine, scope)) {
         readable.add(machine.uid());
-        checked = check(machine, scope) ? scope.now() : checked;
-      } else if (recorded(machine).filter(scope.now()::isAfter).isPresent()) {
+        if (check(machine, scope)) {
+          checked = scope.now();
+          // This plan still sees the old date, and its own writes cause no further plan.
+          scope.wakeAt(scope.now());
+        }
+      } else if (!scope.connected() && recorded(machine).filter(scope.now()::isAfter).isPresent()) {
         // When an expired cluster answers again, somebody has probably renewed its certificates.
         continue;
       }
@@ -110,6 +111,13 @@ public final class CertificateExpiry {
     if (!checks.equals(scope.memory().certificatesConfirmed())) {
       scope.remember(scope.memory().withCertificatesConfirmed(checks));
     }
+  }
+
+  private static boolean isReadable(ControlPlaneMachine machine, ControlPlaneScope scope) {
+    return scope.connected()
+        && !scope.isLeaving(machine)
+        && !machine.nodeName().isEmpty()
+        && machine.config().isPresent();
   }
 
   /** Reads the date when that is due. Returns true if a check has just ended. */

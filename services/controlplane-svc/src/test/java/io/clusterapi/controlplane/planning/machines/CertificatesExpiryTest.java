@@ -204,6 +204,22 @@ class CertificatesExpiryTest {
   }
 
   @Test
+  void aDateThatWasReadOnRequestShowsWithoutAnotherEvent() {
+    String machine = create();
+    cluster.certificates.put(machine, cluster.table.now.plus(Duration.ofHours(1)));
+    KubeadmConfig config =
+        Mapper.copy(cluster.table.get(KubeadmConfig.class, machine), KubeadmConfig.class);
+    Metadata.setAnnotation(config, Labels.CERTIFICATES_EXPIRY, null);
+    cluster.table.update(config);
+    cluster.act("plan");
+    cluster.act("operation");
+    cluster.act("plan");
+    assertThat(cluster.table.wakes).containsValue(cluster.table.now);
+    play();
+    assertThat(warning()).contains("CertificatesExpireSoon", "validity is too short");
+  }
+
+  @Test
   void anExpiringCaGetsTheWarningToo() {
     cluster.validity = Duration.ofDays(5000);
     play();
