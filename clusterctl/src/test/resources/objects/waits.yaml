@@ -93,6 +93,11 @@ Machine/m:
   AWSCluster/demo: {status: {conditions: [{type: Ready, status: "False", reason: NotReady, message: "an echo"}, {type: VpcReady, status: "False", reason: Unauthorized, message: "AuthFailure"}]}},
   Machine/m: {status: {conditions: [{type: Ready, status: "False", reason: NotReady, message: "an echo"}]}}}}
 ---
+{cause: CloudAccountMismatch, says: "AWS account 222233334444", next: "kubectl describe awscluster demo -n team", objects: {
+  Cluster/demo: {status: {conditions: [{type: InfrastructureReady, status: "False", reason: NotReady, message: "an echo"}]}},
+  KubeadmControlPlane/cp: {status: {conditions: [{type: Available, status: "False", reason: NotAvailable, message: "The hosts of all control-plane Machines are gone, and etcd with them."}]}},
+  AWSCluster/demo: {status: {conditions: [{type: LoadBalancerReady, status: "False", reason: Vanished, message: "an echo"}, {type: VpcReady, status: "False", reason: CloudAccountMismatch, message: "the provider reaches AWS account 222233334444"}]}}}}
+---
 {cause: QuotaExceeded, says: "8 vCPUs", next: "kubectl describe awsmachine m -n team", objects: {
   Machine/m: {status: {conditions: [{type: Ready, status: "False"}]}},
   AWSMachine/m: {status: {conditions: [{type: InstanceReady, status: "False", reason: QuotaExceeded, message: "8 vCPUs"}]}}}}

@@ -23,6 +23,7 @@ record Trouble(Cause cause, JsonNode object, Reported condition) {
   /** A lasting failure comes first, then an exact cause, then a condition with a known reason. */
   static final Comparator<Trouble> WORST_FIRST =
       Comparator.comparing((Trouble one) -> !one.lasts())
+          .thenComparing(one -> one.cause != Cause.CloudAccountMismatch)
           .thenComparing(one -> GENERAL.contains(one.cause))
           .thenComparing(
               one -> one.condition.type().isEmpty() || one.condition.cause() != one.cause);
@@ -101,6 +102,11 @@ record Trouble(Cause cause, JsonNode object, Reported condition) {
                           .infrastructure()
                           .map(one -> Facts.kubectl("describe", one))
                           .orElse(look));
+          case CloudAccountMismatch ->
+              Wait.of(cause, "The provider reaches a cloud account without the resources of " + who)
+                  .then(
+                      "Correct the credentials or the endpoint. The machines may still run, so do not restore or replace them. This shows which identity is in use",
+                      look);
           case QuotaExceeded ->
               Wait.of(cause, "A quota of the cloud stops " + who)
                   .then("Raise the quota, or free some of it. The provider tries again", look);

@@ -67,6 +67,7 @@ public final class Waits {
     Wait wait =
         first(
                 this::findPause,
+                this::findAccountMismatch,
                 () -> orders.findRestore().map(this::ofRestore),
                 groups::findLoss,
                 this::findExpiry,
@@ -250,6 +251,13 @@ public final class Waits {
     return Reported.unmet(cluster, Fault.TYPE)
         .filter(fault -> fault.cause() == Cause.KindNotServed)
         .map(fault -> new Trouble(Cause.KindNotServed, cluster, fault).toWait(facts));
+  }
+
+  /** In a wrong account, hosts only seem lost, and a restore cannot continue. */
+  private Optional<Wait> findAccountMismatch() {
+    return findCloudTrouble()
+        .filter(trouble -> trouble.cause() == Cause.CloudAccountMismatch)
+        .map(trouble -> trouble.toWait(facts));
   }
 
   /** A failure of the infrastructure, or of a control plane that the cloud runs. */
