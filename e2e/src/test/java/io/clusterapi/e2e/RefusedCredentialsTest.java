@@ -5,14 +5,19 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.SimulatedClouds;
 import io.clusterapi.e2e.stack.Stack;
+import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.cluster.Bundle;
+import io.clusterapi.model.Mapper;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -47,6 +52,23 @@ class RefusedCredentialsTest {
         server: vcenter.example.internal
         controlPlaneEndpoint: {host: 127.76.40.20, port: 6443}
         identityRef: {kind: Secret, name: NAME}
+      """;
+
+  private static final String AWS_KEYS =
+      """
+      apiVersion: v1
+      kind: Namespace
+      metadata: {name: capa-system}
+      ---
+      apiVersion: v1
+      kind: Secret
+      metadata: {name: team, namespace: capa-system}
+      stringData: {AccessKeyID: "%s", SecretAccessKey: simulated}
+      ---
+      apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+      kind: AWSClusterStaticIdentity
+      metadata: {name: team}
+      spec: {secretRef: team, allowedNamespaces: {}}
       """;
 
   private final Stack stack;
@@ -86,6 +108,45 @@ class RefusedCredentialsTest {
       apply(SECRET.formatted("one", "simulated-password"));
       awaitReason("one", "Available", AT_ONCE);
       assertThat(clouds.count("vsphere:Login")).isEqualTo(4);
+    }
+  }
+
+  @Test
+  void keysOfAnEmptyAccountChangeNothingAndDescribeSaysWhy() throws Exception {
+    TestCluster cluster = new TestCluster(stack, "default", "shop").apply(1, 10).awaitReady(1, 10);
+    apply(AWS_KEYS.formatted("222233334444"));
+    try (SimulatedClouds clouds = new SimulatedClouds(stack)) {
+      stack
+          .api()
+          .patch(
+              INFRASTRUCTURE,
+              "AWSCluster",
+              "default",
+              "shop",
+              (ObjectNode)
+                  Mapper.json()
+                      .readTree(
+                          "{\"spec\":{\"identityRef\":{\"kind\":\"AWSClusterStaticIdentity\",\"name\":\"team\"}}}"));
+      Set<String> live = clouds.live("aws");
+      cluster.scaleWorkers(9);
+      cluster.scaleControlPlane(3);
+      await()
+          .during(Duration.ofMinutes(12))
+          .atMost(Duration.ofMinutes(14))
+          .pollInterval(Duration.ofSeconds(30))
+          .until(() -> cluster.workerMachines().size() == 10 && clouds.live("aws").equals(live));
+      String described =
+          Commands.clusterctlAnyCode(
+              stack.local().options().state().adminKubeconfig(), "describe cluster shop");
+      assertThat(described.replaceAll("\\s+", " "))
+          .contains("CloudAccountMismatch", "AWS account 222233334444", "Correct the credentials")
+          .doesNotContain("snapshot restore", "is gone");
+
+      apply(AWS_KEYS.formatted("123456789012"));
+      cluster.awaitReady(3, 9);
+      cluster.delete();
+      cluster.awaitGone();
+      assertThat(clouds.live("aws")).isEmpty();
     }
   }
 

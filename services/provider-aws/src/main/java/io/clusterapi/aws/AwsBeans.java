@@ -4,6 +4,7 @@ import io.clusterapi.aws.cloud.AwsDrivers;
 import io.clusterapi.aws.cloud.AwsHostInventory;
 import io.clusterapi.aws.cloud.AwsInheritance;
 import io.clusterapi.aws.cloud.AwsReader;
+import io.clusterapi.aws.cloud.client.AwsAccountProbe;
 import io.clusterapi.aws.cloud.client.AwsCalls;
 import io.clusterapi.aws.cloud.client.AwsClients;
 import io.clusterapi.aws.cloud.client.AwsSettings;
@@ -105,7 +106,11 @@ public class AwsBeans {
             blocking,
             Clock.systemUTC()));
     all.add(new OwnRoleDriver(calls, settings.rolePolicies().orElse(List.of())));
-    return new PartDrivers(all, new AwsInheritance(calls), new AwsHostInventory(calls));
+    return new PartDrivers(
+        all,
+        new AwsInheritance(calls),
+        new AwsHostInventory(calls),
+        new AwsAccountProbe(calls, new SteadyClock(Clock.systemUTC())));
   }
 
   @Produces

@@ -5,6 +5,7 @@ import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
 import io.clusterapi.aws.cloud.AwsDrivers;
 import io.clusterapi.aws.cloud.AwsHostInventory;
 import io.clusterapi.aws.cloud.AwsInheritance;
+import io.clusterapi.aws.cloud.client.AwsAccountProbe;
 import io.clusterapi.aws.cloud.client.AwsCalls;
 import io.clusterapi.aws.cloud.client.AwsClients;
 import io.clusterapi.aws.cloud.client.AwsSettings;
@@ -27,6 +28,7 @@ import io.clusterapi.provider.contract.PoolFixture;
 import io.clusterapi.provider.contract.PretendCredentials;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.contract.Surroundings;
+import io.clusterapi.provider.driver.AccountProbe;
 import io.clusterapi.provider.driver.HostInventory;
 import io.clusterapi.provider.driver.Inheritance;
 import io.clusterapi.provider.driver.PartDriver;
@@ -127,6 +129,12 @@ class AwsFixture implements PoolFixture {
       throw SdkClientException.create("Unable to load credentials from any of the providers");
     }
     return AwsBasicCredentials.create(ownKey, "secret");
+  }
+
+  @Override
+  public AccountProbe accounts(Surroundings around) {
+    return new AwsAccountProbe(
+        new AwsCalls(clients(around.simulator()), around.limiter()), around.clock());
   }
 
   @Override

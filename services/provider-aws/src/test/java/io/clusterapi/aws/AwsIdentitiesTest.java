@@ -15,6 +15,7 @@ import io.clusterapi.model.infrastructure.aws.AWSClusterStaticIdentitySpec;
 import io.clusterapi.model.infrastructure.aws.AWSIdentityReference;
 import io.clusterapi.model.infrastructure.aws.AWSMachinePool;
 import io.clusterapi.model.infrastructure.aws.AllowedNamespaces;
+import io.clusterapi.provider.contract.AccountCases;
 import io.clusterapi.provider.contract.PoolRun;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.contract.SimulatedCloud;
@@ -114,11 +115,15 @@ class AwsIdentitiesTest {
     String vpc = run.clusterParts().get("vpc").id();
 
     keysOf("222233334444");
-    run.until("it is out of sight", () -> run.clusterParts().get("vpc").id() == null);
+    run.until("it says why", () -> AccountCases.findMismatch(run).isPresent());
+    assertThat(AccountCases.findMismatch(run).orElseThrow())
+        .contains(
+            "Secret capa-system/team", "AWS account 222233334444", "AWS account 111122223333");
     run.during(Duration.ofMinutes(1));
     assertThat(accounts(run)).containsOnly("111122223333");
     keysOf("111122223333");
-    run.until("it is seen again", () -> vpc.equals(run.clusterParts().get("vpc").id()));
+    run.until("it is seen again", () -> AccountCases.findMismatch(run).isEmpty());
+    assertThat(run.clusterParts().get("vpc").id()).isEqualTo(vpc);
     run.delete();
   }
 

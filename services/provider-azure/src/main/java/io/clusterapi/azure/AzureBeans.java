@@ -1,6 +1,7 @@
 package io.clusterapi.azure;
 
 import io.clusterapi.azure.cloud.ArmCalls;
+import io.clusterapi.azure.cloud.AzureAccountProbe;
 import io.clusterapi.azure.cloud.AzureDrivers;
 import io.clusterapi.azure.cloud.AzureHostInventory;
 import io.clusterapi.azure.cloud.AzureHttp;
@@ -72,7 +73,11 @@ public class AzureBeans {
             AzureDrivers.all(calls, bootstrap, credentials, Secrets.over(services), clock));
     drivers.addAll(
         AksDrivers.all(calls, credentials, SecretStore.of(services), Clock.systemUTC(), clock));
-    return new PartDrivers(drivers, new AzureInheritance(calls), new AzureHostInventory(calls));
+    return new PartDrivers(
+        drivers,
+        new AzureInheritance(calls),
+        new AzureHostInventory(calls),
+        new AzureAccountProbe(calls));
   }
 
   @Produces

@@ -4,6 +4,7 @@ import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.azure.cloud.ArmCalls;
+import io.clusterapi.azure.cloud.AzureAccountProbe;
 import io.clusterapi.azure.cloud.AzureCalls;
 import io.clusterapi.azure.cloud.AzureDrivers;
 import io.clusterapi.azure.cloud.AzureHostInventory;
@@ -34,6 +35,7 @@ import io.clusterapi.provider.contract.LoginFixture;
 import io.clusterapi.provider.contract.PoolFixture;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.contract.Surroundings;
+import io.clusterapi.provider.driver.AccountProbe;
 import io.clusterapi.provider.driver.HostInventory;
 import io.clusterapi.provider.driver.Inheritance;
 import io.clusterapi.provider.driver.PartDriver;
@@ -246,6 +248,11 @@ public class AzureFixture implements PoolFixture {
                         CALL_TIMEOUT));
       }
     };
+  }
+
+  @Override
+  public AccountProbe accounts(Surroundings around) {
+    return new AzureAccountProbe(calls);
   }
 
   @Override

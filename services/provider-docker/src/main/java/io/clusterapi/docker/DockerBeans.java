@@ -2,6 +2,7 @@ package io.clusterapi.docker;
 
 import io.clusterapi.docker.cloud.Connections;
 import io.clusterapi.docker.cloud.ContainerEvents;
+import io.clusterapi.docker.cloud.DockerAccountProbe;
 import io.clusterapi.docker.cloud.DockerDrivers;
 import io.clusterapi.docker.cloud.DockerHostInventory;
 import io.clusterapi.docker.cloud.DockerReader;
@@ -13,6 +14,7 @@ import io.clusterapi.http.ServiceClient;
 import io.clusterapi.model.infrastructure.docker.descriptor.EngineHost;
 import io.clusterapi.provider.check.CloudCheck;
 import io.clusterapi.provider.limit.RateLimiter;
+import io.clusterapi.provider.limit.SteadyClock;
 import io.clusterapi.provider.node.WorkloadNodes;
 import io.clusterapi.provider.observation.Observer;
 import io.clusterapi.provider.secret.BootstrapData;
@@ -25,6 +27,7 @@ import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
+import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
@@ -84,7 +87,8 @@ public class DockerBeans {
             forDrivers(settings),
             bootstrap,
             new WorkloadNodes(services::secret, workloads, blocking)),
-        new DockerHostInventory(engine));
+        new DockerHostInventory(engine),
+        new DockerAccountProbe(engine, new SteadyClock(Clock.systemUTC())));
   }
 
   private static Subnet addresses(String range) {

@@ -3,6 +3,7 @@ package io.clusterapi.docker;
 import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
 import static io.clusterapi.embedded.test.Patience.PATIENCE;
 
+import io.clusterapi.docker.cloud.DockerAccountProbe;
 import io.clusterapi.docker.cloud.DockerDrivers;
 import io.clusterapi.docker.cloud.DockerSettings;
 import io.clusterapi.docker.cloud.Subnet;
@@ -21,6 +22,7 @@ import io.clusterapi.provider.contract.LoginFixture;
 import io.clusterapi.provider.contract.PoolFixture;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.contract.Surroundings;
+import io.clusterapi.provider.driver.AccountProbe;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.service.ProviderService;
 import io.clusterapi.simulator.Simulator;
@@ -98,6 +100,11 @@ final class DockerFixture implements PoolFixture {
 
   void forbidPulls() {
     pull = false;
+  }
+
+  @Override
+  public AccountProbe accounts(Surroundings around) {
+    return new DockerAccountProbe(engine(around), around.clock());
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.clusterapi.maas;
 import io.clusterapi.http.ServiceClient;
 import io.clusterapi.loop.credential.Logins;
 import io.clusterapi.loop.proxy.ProxyEnvironment;
+import io.clusterapi.maas.cloud.MaasAccountProbe;
 import io.clusterapi.maas.cloud.MaasClient;
 import io.clusterapi.maas.cloud.MaasDrivers;
 import io.clusterapi.maas.cloud.MaasHostInventory;
@@ -79,7 +80,8 @@ public class MaasBeans {
             settings.markFailedBroken(),
             new SteadyClock(Clock.systemUTC())),
         new MaasInheritance(client),
-        new MaasHostInventory(client, MaasClusterController.ACCOUNT));
+        new MaasHostInventory(client, MaasClusterController.ACCOUNT),
+        new MaasAccountProbe(client));
   }
 
   @Produces

@@ -4,6 +4,7 @@ import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.loop.proxy.ProxyEnvironment;
+import io.clusterapi.maas.cloud.MaasAccountProbe;
 import io.clusterapi.maas.cloud.MaasClient;
 import io.clusterapi.maas.cloud.MaasDrivers;
 import io.clusterapi.maas.cloud.MaasHostInventory;
@@ -21,6 +22,7 @@ import io.clusterapi.provider.contract.LoginFixture;
 import io.clusterapi.provider.contract.ProviderFixture;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.contract.Surroundings;
+import io.clusterapi.provider.driver.AccountProbe;
 import io.clusterapi.provider.driver.HostInventory;
 import io.clusterapi.provider.driver.Inheritance;
 import io.clusterapi.provider.driver.PartDriver;
@@ -101,6 +103,11 @@ final class MaasFixture implements ProviderFixture {
   /** ProviderIDs by Node name. */
   Map<String, String> nodes() {
     return nodes;
+  }
+
+  @Override
+  public AccountProbe accounts(Surroundings around) {
+    return new MaasAccountProbe(client);
   }
 
   @Override

@@ -18,6 +18,7 @@ import io.clusterapi.vsphere.cloud.VSphereHostInventory;
 import io.clusterapi.vsphere.cloud.VSphereInheritance;
 import io.clusterapi.vsphere.cloud.VSphereReader;
 import io.clusterapi.vsphere.cloud.client.Credentials;
+import io.clusterapi.vsphere.cloud.client.VSphereAccountProbe;
 import io.clusterapi.vsphere.cloud.client.VSphereCalls;
 import io.clusterapi.vsphere.cloud.client.VSphereSettings;
 import io.clusterapi.vsphere.planning.VSphereCheck;
@@ -99,7 +100,8 @@ public class VSphereBeans {
     return new PartDrivers(
         VSphereDrivers.all(calls, bootstrap, Clock.systemUTC(), new SteadyClock(Clock.systemUTC())),
         new VSphereInheritance(calls),
-        new VSphereHostInventory(calls, Clock.systemUTC()));
+        new VSphereHostInventory(calls, Clock.systemUTC()),
+        new VSphereAccountProbe(calls));
   }
 
   @Produces

@@ -17,6 +17,7 @@ import io.clusterapi.provider.contract.LoginFixture;
 import io.clusterapi.provider.contract.ProviderFixture;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.contract.Surroundings;
+import io.clusterapi.provider.driver.AccountProbe;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure;
 import io.clusterapi.provider.driver.CloudFailure.Category;
@@ -34,6 +35,7 @@ import io.clusterapi.vsphere.cloud.VSphereDrivers;
 import io.clusterapi.vsphere.cloud.VSphereHostInventory;
 import io.clusterapi.vsphere.cloud.VSphereInheritance;
 import io.clusterapi.vsphere.cloud.client.Credentials;
+import io.clusterapi.vsphere.cloud.client.VSphereAccountProbe;
 import io.clusterapi.vsphere.cloud.client.VSphereCalls;
 import io.clusterapi.vsphere.planning.MachineParts;
 import io.clusterapi.vsphere.planning.PartKinds;
@@ -187,6 +189,11 @@ class VSphereFixture implements ProviderFixture {
                 new CloudException(
                     new CloudFailure(Category.UNAUTHORIZED, "", "no such Secret", Optional.empty()),
                     null));
+  }
+
+  @Override
+  public AccountProbe accounts(Surroundings around) {
+    return new VSphereAccountProbe(calls);
   }
 
   @Override

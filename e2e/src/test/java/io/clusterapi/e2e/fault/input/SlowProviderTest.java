@@ -63,6 +63,10 @@ class SlowProviderTest {
       for (int i = 0; i < FaultSettings.size(3, 10); i++) {
         held.add(run.cluster("aws", 1, 1).apply());
       }
+      // The clusters share their first call, which asks for the account.
+      Awaitility.await("retries of provider-aws")
+          .atMost(Settings.patience())
+          .until(() -> clouds.struck().getOrDefault(refusal, 0) > held.size());
       began = System.nanoTime();
       List<FaultCluster> beside = made(run);
       Duration with = Duration.ofNanos(System.nanoTime() - began);

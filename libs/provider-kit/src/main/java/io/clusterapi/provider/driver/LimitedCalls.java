@@ -168,7 +168,15 @@ public final class LimitedCalls {
   private <R> Uni<R> limit(
       Account account, CallClass callClass, String action, Supplier<Uni<R>> call) {
     return Uni.createFrom()
-        .context(context -> limiter.acquire(account, callClass, Urgency.in(context)))
+        .context(
+            context ->
+                limiter
+                    .acquire(account, callClass, Urgency.in(context))
+                    .call(
+                        () ->
+                            AccountPin.check(context, account)
+                                .onFailure()
+                                .transform(failure -> neverAbsence(action, failure))))
         .flatMap(permitted -> Traces.get().call(action, call.get()))
         .onFailure()
         .transform(
@@ -182,6 +190,16 @@ public final class LimitedCalls {
               }
               return classified;
             });
+  }
+
+  /** A 404 for a login says that the endpoint is wrong, and nothing about a resource. */
+  private Throwable neverAbsence(String action, Throwable failure) {
+    CloudFailure said = classify.apply(action, failure).failure();
+    return said.category() == Category.NOT_FOUND
+        ? new CloudException(
+            new CloudFailure(Category.NOT_YET, said.code(), said.message(), said.retryAfter()),
+            failure)
+        : failure;
   }
 
   /** Treats "it already exists" as success. */

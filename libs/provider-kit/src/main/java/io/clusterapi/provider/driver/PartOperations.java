@@ -1,6 +1,7 @@
 package io.clusterapi.provider.driver;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.failure.ProductFault;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.operation.OperationHandler;
@@ -10,6 +11,7 @@ import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.PartDriver.Uniqueness;
+import io.clusterapi.provider.part.AccountRecord;
 import io.clusterapi.provider.part.PartGraph;
 import io.clusterapi.provider.part.PartOutcome;
 import io.clusterapi.provider.part.PartRequest;
@@ -36,6 +38,7 @@ public final class PartOperations implements OperationHandler {
   private final UnknownOutcomes outcomes;
   private final RecentWrites writes;
   private final Inheritance inheritance;
+  private final Optional<AccountGuard> guard;
 
   /**
    * @param drivers one per kind
@@ -43,16 +46,18 @@ public final class PartOperations implements OperationHandler {
    *     does not exist
    */
   public PartOperations(Collection<? extends PartDriver> drivers, Clock clock, Duration settle) {
-    this(drivers, Inheritance.NONE, clock, settle);
+    this(drivers, Inheritance.NONE, Optional.empty(), clock, settle);
   }
 
-  /** The same for a provider that takes over upstream's resources. */
+  /** The same for a provider that takes over upstream's resources and has accounts. */
   public PartOperations(
       Collection<? extends PartDriver> drivers,
       Inheritance inheritance,
+      Optional<AccountGuard> guard,
       Clock clock,
       Duration settle) {
     this.inheritance = inheritance;
+    this.guard = guard;
     this.drivers =
         drivers.stream().collect(Collectors.toMap(PartDriver::kind, Function.identity()));
     this.outcomes = new UnknownOutcomes(clock, settle);
@@ -95,12 +100,18 @@ public final class PartOperations implements OperationHandler {
     }
     PartTry part =
         new PartTry(attempt.clusterKey(), request, attempt.intent().token(), attempt.attempt());
+    Function<Optional<String>, Uni<OperationResult>> work =
+        account ->
+            claim(part)
+                .chain(() -> dispatchWhenShown(driver, part, address))
+                .map(outcome -> result(outcome, account));
     return Uni.createFrom()
-        .deferred(() -> claim(part).chain(() -> dispatchWhenShown(driver, part, address)))
+        .deferred(
+            () ->
+                guard.isPresent() ? guard.get().operate(part, work) : work.apply(Optional.empty()))
         .onTermination()
         .invoke(() -> outcomes.leave(address))
         .invoke(done -> outcomes.done(address))
-        .map(PartOperations::result)
         .onFailure()
         .transform(failure -> classify(failure, part, address));
   }
@@ -121,6 +132,7 @@ public final class PartOperations implements OperationHandler {
   public void forget(Predicate<ClusterKey> clusters) {
     outcomes.forget(clusters);
     writes.forget(clusters);
+    guard.ifPresent(present -> present.forget(clusters));
   }
 
   private Uni<PartOutcome> dispatchWhenShown(PartDriver driver, PartTry part, String address) {
@@ -317,12 +329,10 @@ public final class PartOperations implements OperationHandler {
         failure);
   }
 
-  private static OperationResult result(PartOutcome outcome) {
-    try {
-      return OperationResult.of(Mapper.json().writeValueAsString(outcome));
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the outcome of a part could not be written", e);
-    }
+  private static OperationResult result(PartOutcome outcome, Optional<String> account) {
+    ObjectNode result = Mapper.json().valueToTree(outcome);
+    account.ifPresent(name -> result.put(AccountRecord.RESULT_FIELD, name));
+    return OperationResult.of(result.toString());
   }
 
   private static PartRequest read(String json) {

@@ -73,7 +73,7 @@ public final class AdoptedHost<M extends HasMetadata, C extends HasMetadata> {
             request,
             snapshot.cluster());
     this.noParts =
-        new Parts(Map.of(), new PreviousOwner(host.marked().mark(), host.name()), null, null);
+        new Parts(Map.of(), new PreviousOwner(host.marked().mark(), host.name()), null, null, null);
   }
 
   /**

@@ -190,15 +190,12 @@ public abstract class ClusterMemberController<O extends HasMetadata, C> implemen
 
   private PartGraph graph(PlanningScope<O, Parts> scope, C cluster) {
     ClusterSnapshot snapshot = scope.snapshot();
-    String uid = scope.uid();
     return new PartGraph(
-        new PartSituation(
+        PartSituation.of(
             PartOwner.of(scope.object(), snapshot.cluster()),
             account(cluster),
             scope.memory(),
-            snapshot.operations(uid),
-            key -> snapshot.observation(Sighting.class, Sighting.observationKey(uid, key)),
-            snapshot.now()));
+            snapshot));
   }
 
   @Override

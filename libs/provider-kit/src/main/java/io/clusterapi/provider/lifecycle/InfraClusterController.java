@@ -12,6 +12,8 @@ import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.planning.Note;
 import io.clusterapi.provider.part.Account;
+import io.clusterapi.provider.part.AccountFindings;
+import io.clusterapi.provider.part.AccountRecord;
 import io.clusterapi.provider.part.DesiredParts;
 import io.clusterapi.provider.part.PartGraph;
 import io.clusterapi.provider.part.PartOwner;
@@ -190,6 +192,9 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
     plan.effect(new Effect.Remember(object, parts.parts())).effects(parts.effects());
     parts.wakeAt().ifPresent(plan::wakeAt);
     nextRenewal(parts.parts(), snapshot.now()).ifPresent(plan::wakeAt);
+    if (reportMismatch(object, parts.parts(), snapshot)) {
+      return plan.build();
+    }
     Optional<String> refused = RefusedCredentials.find(parts.within(desired).parts());
     if (refused.isPresent() && credentialsCondition().isPresent()) {
       reportRefusal(
@@ -218,6 +223,10 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
     List<HasMetadata> machines = new ArrayList<>(snapshot.all(machineType()));
     poolTypes().forEach(type -> machines.addAll(snapshot.all(type)));
     if (!machines.isEmpty()) {
+      if (reportMismatch(
+          object, snapshot.memory(object, Parts.class).orElse(Parts.NONE), snapshot)) {
+        return plan.build();
+      }
       reportRemoval(
           object,
           "Waiting for %d machines to be deleted: %s"
@@ -262,21 +271,56 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
           Note.of(LifecycleReason.FinalizerRemoved, "It has no resources left in the cloud"));
     } else {
       plan.effect(new Effect.Remember(object, parts.parts()));
-      reportRemoval(object, parts.blockers(), snapshot);
+      if (!reportMismatch(object, parts.parts(), snapshot)) {
+        reportRemoval(object, parts.blockers(), snapshot);
+      }
     }
     return plan.build();
   }
 
+  /** Shows or withdraws that credentials lead to another cloud account. Returns whether they do. */
+  private boolean reportMismatch(C object, Parts parts, ClusterSnapshot snapshot) {
+    AccountFindings findings = AccountFindings.of(snapshot);
+    Account own = account(object, snapshot);
+    Optional<Refusal> mismatch =
+        Optional.ofNullable(findings.applyTo(parts, own).accountRecord().mismatch())
+            .or(() -> findMismatchOfMachines(findings, own, snapshot))
+            .filter(why -> RefusedCredentials.find(parts).isEmpty())
+            .flatMap(
+                why ->
+                    credentialsCondition()
+                        .map(type -> new Refusal(type, AccountRecord.MISMATCH, why)));
+    mismatch.ifPresentOrElse(
+        refusal -> reportRefusal(object, refusal, snapshot),
+        () -> InfraContract.removeConditions(object, AccountRecord.MISMATCH));
+    return mismatch.isPresent();
+  }
+
+  /** A machine may name a server of its own. It stays ready, so its cluster shows the mismatch. */
+  private Optional<String> findMismatchOfMachines(
+      AccountFindings findings, Account own, ClusterSnapshot snapshot) {
+    return findings.byAccount().entrySet().stream()
+        .filter(
+            found ->
+                found.getValue().mismatch() != null
+                    && found.getKey().identity().equals(own.identity()))
+        .filter(
+            found ->
+                snapshot.all(machineType()).stream()
+                    .flatMap(machine -> snapshot.memory(machine, Parts.class).stream())
+                    .anyMatch(known -> known.mayUse(found.getKey())))
+        .map(found -> found.getValue().mismatch())
+        .sorted()
+        .findFirst();
+  }
+
   private PartGraph graph(C object, Parts remembered, ClusterSnapshot snapshot) {
-    String uid = object.getMetadata().getUid();
     return new PartGraph(
-        new PartSituation(
+        PartSituation.of(
             PartOwner.of(object, nameInCloud(object, snapshot)),
             account(object, snapshot),
             remembered,
-            snapshot.operations(uid),
-            key -> snapshot.observation(Sighting.class, Sighting.observationKey(uid, key)),
-            snapshot.now()));
+            snapshot));
   }
 
   static DeletionStage stage(ClusterSnapshot snapshot, ClusterDesired cluster) {

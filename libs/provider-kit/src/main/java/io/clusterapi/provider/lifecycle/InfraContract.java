@@ -152,7 +152,24 @@ public final class InfraContract {
       stall.setLastTransitionTime(now.truncatedTo(ChronoUnit.SECONDS).toString());
       conditions.add(stored.orElseGet(() -> Mapper.value(Mapper.valueToTree(stall), style)));
     }
-    Object status = at(host, "status");
+    setConditions(host, conditions);
+  }
+
+  /** Removes the conditions with this reason. */
+  static void removeConditions(HasMetadata object, String reason) {
+    List<Object> conditions = new ArrayList<>(list(at(object, "status", "conditions")));
+    if (conditions.removeIf(
+        one ->
+            reason.equals(
+                one instanceof V1Beta1Condition old
+                    ? old.reason
+                    : ((io.fabric8.kubernetes.api.model.Condition) one).getReason()))) {
+      setConditions(object, conditions);
+    }
+  }
+
+  private static void setConditions(HasMetadata object, List<Object> conditions) {
+    Object status = at(object, "status");
     try {
       FIELDS.get(status.getClass()).get("conditions").set(status, conditions);
     } catch (IllegalAccessException e) {

@@ -410,15 +410,8 @@ public abstract class InfraMachineController<
   }
 
   private PartGraph graph(M object, Account account, Parts remembered, ClusterSnapshot snapshot) {
-    String uid = object.getMetadata().getUid();
     return new PartGraph(
-        new PartSituation(
-            PartOwner.of(object, snapshot.cluster()),
-            account,
-            remembered,
-            snapshot.operations(uid),
-            key -> snapshot.observation(Sighting.class, Sighting.observationKey(uid, key)),
-            snapshot.now()));
+        PartSituation.of(PartOwner.of(object, snapshot.cluster()), account, remembered, snapshot));
   }
 
   @Override

@@ -417,15 +417,12 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
 
   private PartGraph graph(PlanningScope<P, Parts> scope, C cluster) {
     ClusterSnapshot snapshot = scope.snapshot();
-    String uid = scope.uid();
     return new PartGraph(
-        new PartSituation(
+        PartSituation.of(
             PartOwner.of(scope.object(), snapshot.cluster()),
             account(cluster, snapshot),
             scope.memory(),
-            snapshot.operations(uid),
-            key -> snapshot.observation(Sighting.class, Sighting.observationKey(uid, key)),
-            snapshot.now()));
+            snapshot));
   }
 
   @Override

@@ -1,11 +1,14 @@
 package io.clusterapi.provider.observation;
 
+import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.PartWatchRequest;
 import io.clusterapi.provider.part.Sighting;
 import io.smallrye.mutiny.Uni;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -24,8 +27,23 @@ record Asked(Watched watched, PartWatchRequest request, boolean onlyFaults) {
         watched, request, watched.isConfirmed(now) && watched.group.driver.showsFaults(request));
   }
 
+  /** Reads the parts of the clusters that the guard admits. The others get no sighting. */
+  static Uni<List<Sighting>> read(Group group, List<Asked> batch, ReadGuard guard) {
+    Map<ClusterKey, String> owners = new LinkedHashMap<>();
+    batch.forEach(asked -> owners.putIfAbsent(asked.watched.clusterKey, asked.watched.ownerUid));
+    return guard.observe(
+        group.key.account(),
+        owners,
+        admitted ->
+            read(
+                group,
+                batch.stream()
+                    .filter(asked -> admitted.contains(asked.watched.clusterKey))
+                    .toList()));
+  }
+
   /** Reads a batch in one call, or in two if that spares many descriptions. */
-  static Uni<List<Sighting>> read(Group group, List<Asked> batch) {
+  private static Uni<List<Sighting>> read(Group group, List<Asked> batch) {
     Account account = group.key.account();
     List<PartWatchRequest> spared = new ArrayList<>();
     List<PartWatchRequest> full = new ArrayList<>();

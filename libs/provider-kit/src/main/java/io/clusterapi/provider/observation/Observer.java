@@ -62,6 +62,7 @@ public final class Observer implements WatchRequestListener {
   private final Clock pace;
   private final ObservationSchedule schedule;
   private BiConsumer<ClusterKey, FailedCall> failedCalls = (cluster, call) -> {};
+  private ReadGuard guard = (account, owners, read) -> read.apply(owners.keySet());
   private final Map<Group.Key, Group> groups = new HashMap<>();
   private final Map<String, List<Watched>> byOwner = new HashMap<>();
   private final CompressedRequests requests = new CompressedRequests();
@@ -93,6 +94,11 @@ public final class Observer implements WatchRequestListener {
     this.clock = clock;
     this.pace = pace;
     this.schedule = schedule;
+  }
+
+  public Observer guardedBy(ReadGuard guard) {
+    this.guard = guard;
+    return this;
   }
 
   /** Reports each failed call of an observation to the clusters that it was made for. */
@@ -249,7 +255,7 @@ public final class Observer implements WatchRequestListener {
     Group group = lane.group;
     CallNotes notes = new CallNotes();
     Uni.createFrom()
-        .deferred(() -> Asked.read(group, batch))
+        .deferred(() -> Asked.read(group, batch, guard))
         .onItemOrFailure()
         .invoke((sightings, failure) -> report(group, batch, notes.calls(failure != null)))
         .subscribe()

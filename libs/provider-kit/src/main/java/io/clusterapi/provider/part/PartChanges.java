@@ -1,6 +1,7 @@
 package io.clusterapi.provider.part;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.model.Mapper;
@@ -42,10 +43,14 @@ final class PartChanges {
   /** Keys of parts that differ from their declaration. */
   final Set<String> drifted = new HashSet<>();
 
+  /** The remembered parts, with the cloud account of the latest outcome. */
+  Parts located;
+
   PartChanges(PartSituation situation, Map<String, PartState> parts, List<Effect> effects) {
     this.situation = situation;
     this.parts = parts;
     this.effects = effects;
+    this.located = situation.remembered();
   }
 
   void take() {
@@ -75,6 +80,14 @@ final class PartChanges {
       case RUNNING:
         return part;
       case RETRYING:
+        if (waitsForReplacedAccount(operation)) {
+          effects.add(new Effect.Forget(operation.id()));
+          return (part.phase() == PartPhase.INTENDED
+                  ? part.superseded(null, part.parameters(), part.inputs())
+                  : part.interrupted())
+              .numbered()
+              .troubled(null, null);
+        }
         return operation
             .problem()
             .filter(problem -> !problem.reason().equals(PartGraph.AWAITING_READS))
@@ -82,11 +95,26 @@ final class PartChanges {
             .orElse(part);
       case SUCCEEDED:
         effects.add(new Effect.Forget(operation.id()));
-        return succeeded(part, read(operation.result().orElse("{}")));
+        JsonNode result = read(operation.result().orElse("{}"), JsonNode.class);
+        if (result.has(AccountRecord.RESULT_FIELD)) {
+          located = located.locatedIn(result.get(AccountRecord.RESULT_FIELD).asText(), null);
+        }
+        return succeeded(part, Mapper.value(result, PartOutcome.class));
       default:
         effects.add(new Effect.Forget(operation.id()));
         return failed(part, operation);
     }
+  }
+
+  /** An operation keeps its account, so it would outlast the correction of an identityRef. */
+  private boolean waitsForReplacedAccount(OperationState operation) {
+    return operation
+            .problem()
+            .filter(problem -> problem.reason().equals(AccountRecord.MISMATCH))
+            .isPresent()
+        && !read(operation.intent().request(), PartRequest.class)
+            .account()
+            .equals(situation.account());
   }
 
   private PartState succeeded(PartState part, PartOutcome outcome) {
@@ -240,11 +268,11 @@ final class PartChanges {
     return Duration.ofMinutes(1).toMillis() << Math.min(incarnation, 4);
   }
 
-  private static PartOutcome read(String json) {
+  private static <T> T read(String json, Class<T> type) {
     try {
-      return Mapper.json().readValue(json, PartOutcome.class);
+      return Mapper.json().readValue(json, type);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the result of an operation on a part is unreadable", e);
+      throw new IllegalStateException("an operation on a part is unreadable", e);
     }
   }
 }

@@ -38,6 +38,7 @@ public final class PartGraph {
   private final List<Effect> effects = new ArrayList<>();
   private final Map<String, OperationState> operations;
   private final Set<String> drifted;
+  private final Parts located;
   private Instant wakeAt;
 
   public PartGraph(PartSituation situation) {
@@ -50,11 +51,12 @@ public final class PartGraph {
     PartChanges change = new PartChanges(situation, parts, effects);
     change.take();
     this.drifted = change.drifted;
+    this.located = change.located;
   }
 
   /** The parts, with the latest outcomes and sightings. */
   public Parts parts() {
-    return situation.remembered().with(parts);
+    return located.with(parts);
   }
 
   /** Plans the steps from the current parts to the desired ones. */
@@ -457,25 +459,14 @@ public final class PartGraph {
       }
     }
     return new PartPlan(
-        parts().plannedWith(situation.account()),
+        situation.accounts().applyTo(parts(), situation.account()),
         List.copyOf(effects),
         complete,
         Optional.ofNullable(wakeAt));
   }
 
   private PartWatchRequest watchRequest(PartState part) {
-    return new PartWatchRequest(
-        situation.account(),
-        part.kind(),
-        owner.uid(),
-        part.key(),
-        part.trace(),
-        part.phase(),
-        part.attributes(),
-        part.parameters(),
-        part.inputs(),
-        part.asOf(),
-        owner.mark());
+    return PartWatchRequest.of(situation.account(), owner, part, part.phase());
   }
 
   private void wake(long millis) {

@@ -1,5 +1,6 @@
 package io.clusterapi.provider.part;
 
+import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.OperationState;
 import java.time.Instant;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.function.Function;
  * @param remembered the stored states of the parts
  * @param operations all operations that were begun for the owner and not forgotten
  * @param sightings the latest sightings since this process started, by part key
+ * @param accounts the latest findings since this process started
  * @param now the time of planning
  */
 public record PartSituation(
@@ -22,7 +24,20 @@ public record PartSituation(
     Parts remembered,
     List<OperationState> operations,
     Function<String, Optional<Sighting>> sightings,
+    AccountFindings accounts,
     Instant now) {
+
+  public static PartSituation of(
+      PartOwner owner, Account account, Parts remembered, ClusterSnapshot snapshot) {
+    return new PartSituation(
+        owner,
+        account,
+        remembered,
+        snapshot.operations(owner.uid()),
+        key -> snapshot.observation(Sighting.class, Sighting.observationKey(owner.uid(), key)),
+        AccountFindings.of(snapshot),
+        snapshot.now());
+  }
 
   long millis() {
     return now.toEpochMilli();

@@ -46,6 +46,21 @@ public record PartWatchRequest(
     this(account, kind, ownerUid, key, id, phase, attributes, parameters, inputs, asOf, ownerUid);
   }
 
+  static PartWatchRequest of(Account account, PartOwner owner, PartState part, PartPhase phase) {
+    return new PartWatchRequest(
+        account,
+        part.kind(),
+        owner.uid(),
+        part.key(),
+        part.trace(),
+        phase,
+        part.attributes(),
+        part.parameters(),
+        part.inputs(),
+        part.asOf(),
+        owner.mark());
+  }
+
   /** The known refusal of the credentials; null if there is none. */
   public String refusal() {
     return attributes.get(RefusedCredentials.ATTRIBUTE);

@@ -20,12 +20,14 @@ import java.util.stream.Stream;
  * @param settings the fields of a pool that new instances get; null unless its rollouts may be held
  * @param identity of the account with which the parts were last planned; null for parts of release
  *     0.5
+ * @param account null for parts of release 0.6
  */
 public record Parts(
     Map<String, PartState> parts,
     @JsonInclude(JsonInclude.Include.NON_NULL) PreviousOwner predecessor,
     @JsonInclude(JsonInclude.Include.NON_NULL) Map<String, JsonNode> settings,
-    @JsonInclude(JsonInclude.Include.NON_NULL) String identity) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) String identity,
+    @JsonInclude(JsonInclude.Include.NON_NULL) AccountRecord account) {
   public static final Parts NONE = new Parts(Map.of());
 
   public Parts {
@@ -34,20 +36,46 @@ public record Parts(
 
   /** The parts of an owner that has made them itself. */
   public Parts(Map<String, PartState> parts) {
-    this(parts, null, null, null);
+    this(parts, null, null, null, null);
   }
 
   /** Other states of the same owner's parts. */
   public Parts with(Map<String, PartState> states) {
-    return new Parts(states, predecessor, settings, identity);
+    return new Parts(states, predecessor, settings, identity, account);
   }
 
   public Parts withSettings(Map<String, JsonNode> next) {
-    return new Parts(parts, predecessor, next, identity);
+    return new Parts(parts, predecessor, next, identity, account);
   }
 
-  public Parts plannedWith(Account account) {
-    return new Parts(parts, predecessor, settings, account.identity());
+  public Parts plannedWith(Account next) {
+    AccountRecord known = accountRecord();
+    return new Parts(
+        parts,
+        predecessor,
+        settings,
+        next.identity(),
+        new AccountRecord(next.scope(), known.name(), mayUse(next) ? known.mismatch() : null));
+  }
+
+  /** Whether they were last planned with this account, as far as their release has stored it. */
+  public boolean mayUse(Account other) {
+    String scope = accountRecord().scope();
+    return (identity == null || identity.equals(other.identity()))
+        && (scope == null || scope.equals(other.scope()));
+  }
+
+  public AccountRecord accountRecord() {
+    return account == null ? AccountRecord.NONE : account;
+  }
+
+  Parts locatedIn(String name, String mismatch) {
+    return new Parts(
+        parts,
+        predecessor,
+        settings,
+        identity,
+        new AccountRecord(accountRecord().scope(), name, mismatch));
   }
 
   /**
@@ -65,7 +93,8 @@ public record Parts(
             parts,
             new PreviousOwner(removed.getMetadata().getUid(), removed.getMetadata().getName()),
             settings,
-            identity);
+            identity,
+            account);
   }
 
   /** With a part that another owner's call may have made, so that a deletion searches for it. */

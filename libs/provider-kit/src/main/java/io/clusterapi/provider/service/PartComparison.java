@@ -37,6 +37,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Observes the parts of a restored cluster once, before its planners may act on what they would
@@ -56,7 +57,7 @@ final class PartComparison {
         .forEach(controller -> read(controller, snapshot));
   }
 
-  private static boolean hasResources(Controller<?> controller) {
+  static boolean hasResources(Controller<?> controller) {
     return controller instanceof InfraClusterController
         || controller instanceof InfraMachineController
         || controller instanceof InfraPoolController
@@ -98,12 +99,20 @@ final class PartComparison {
     return ids;
   }
 
-  /** Asks these drivers. Blocks. */
-  ClusterComparison run(List<PartDriver> drivers) {
+  /**
+   * Asks these drivers. Blocks.
+   *
+   * @param mismatch why an account's answers would prove nothing
+   */
+  ClusterComparison run(List<PartDriver> drivers, Function<Account, Optional<String>> mismatch) {
     List<Account> accounts = observed.stream().map(PartWatchRequest::account).distinct().toList();
     for (Account account : accounts) {
       try {
-        drivers.forEach(driver -> observe(driver, account));
+        mismatch
+            .apply(account)
+            .ifPresentOrElse(
+                why -> differences.add(new Difference(Type.UNCHECKED, why)),
+                () -> drivers.forEach(driver -> observe(driver, account)));
       } catch (CloudException | OperationFailure | TimeoutException failure) {
         differences.add(new Difference(Type.UNCHECKED, explain(failure)));
       }

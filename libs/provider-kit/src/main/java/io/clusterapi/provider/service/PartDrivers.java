@@ -1,8 +1,13 @@
 package io.clusterapi.provider.service;
 
+import io.clusterapi.loop.plan.Controller;
+import io.clusterapi.loop.plan.ServiceDefinition;
+import io.clusterapi.provider.driver.AccountProbe;
+import io.clusterapi.provider.driver.AccountVerifier;
 import io.clusterapi.provider.driver.HostInventory;
 import io.clusterapi.provider.driver.Inheritance;
 import io.clusterapi.provider.driver.PartDriver;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 
 /**
@@ -10,9 +15,22 @@ import java.util.List;
  * A provider produces this bean; {@link ProviderBeans} makes the others from it.
  */
 public record PartDrivers(
-    List<PartDriver> all, Inheritance inheritance, HostInventory hostInventory) {
+    List<PartDriver> all,
+    Inheritance inheritance,
+    HostInventory hostInventory,
+    AccountProbe accounts) {
   /** Of a provider that takes nothing over from upstream. */
-  public PartDrivers(List<PartDriver> all, HostInventory hostInventory) {
-    this(all, Inheritance.NONE, hostInventory);
+  public PartDrivers(List<PartDriver> all, HostInventory hostInventory, AccountProbe accounts) {
+    this(all, Inheritance.NONE, hostInventory, accounts);
+  }
+
+  public AccountVerifier verifier(ServiceDefinition service) {
+    return new AccountVerifier(
+        accounts,
+        all,
+        service.controllers().stream()
+            .filter(PartComparison::hasResources)
+            .<Class<? extends HasMetadata>>map(Controller::type)
+            .toList());
   }
 }

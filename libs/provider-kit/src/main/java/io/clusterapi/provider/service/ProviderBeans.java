@@ -9,18 +9,23 @@ import io.clusterapi.loop.plan.HostAdopter;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.loop.runtime.FailedCalls;
 import io.clusterapi.loop.runtime.Observations;
+import io.clusterapi.loop.runtime.snapshot.StoredSnapshots;
+import io.clusterapi.provider.driver.AccountGuard;
 import io.clusterapi.provider.driver.PartOperations;
 import io.clusterapi.provider.limit.RateLimiter;
 import io.clusterapi.provider.limit.SteadyClock;
 import io.clusterapi.provider.observation.ObservationSchedule;
 import io.clusterapi.provider.observation.Observer;
+import io.clusterapi.provider.part.AccountFindings;
 import io.clusterapi.provider.secret.BootstrapData;
 import io.clusterapi.provider.secret.KeptCredentials;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.time.Clock;
+import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 
 /** The beans that all providers share, besides their clients and {@link PartDrivers}. */
@@ -51,10 +56,26 @@ public class ProviderBeans {
 
   @Produces
   @Singleton
-  PartOperations operations(PartDrivers drivers, ProviderSettings settings) {
+  AccountGuard guard(
+      PartDrivers drivers,
+      ServiceDefinition service,
+      StoredSnapshots store,
+      Instance<Observations> observations) {
+    // The work queue behind the observations depends on the operations, so it is looked up late.
+    return new AccountGuard(
+        drivers.verifier(service),
+        store::read,
+        (cluster, findings) -> observations.get().deliver(cluster, AccountFindings.KEY, findings),
+        new SteadyClock(Clock.systemUTC()));
+  }
+
+  @Produces
+  @Singleton
+  PartOperations operations(PartDrivers drivers, AccountGuard guard, ProviderSettings settings) {
     return new PartOperations(
         drivers.all(),
         drivers.inheritance(),
+        Optional.of(guard),
         new SteadyClock(Clock.systemUTC()),
         settings.lookupSettle());
   }
@@ -75,6 +96,7 @@ public class ProviderBeans {
   @Singleton
   Observer observer(
       PartDrivers drivers,
+      AccountGuard guard,
       Observations observations,
       ProviderSettings settings,
       FailedCalls failedCalls,
@@ -90,6 +112,7 @@ public class ProviderBeans {
                 new SteadyClock(Clock.systemUTC()),
                 new ObservationSchedule(
                     usual.first(), usual.longest(), settings.observeInterval(), usual.doubt()))
+            .guardedBy(guard::observe)
             .reportingTo((cluster, call) -> failedCalls.record(cluster, call, false));
     changes.listen(source -> observer.observeNow(credentials.affectedBy(source)));
     return observer;

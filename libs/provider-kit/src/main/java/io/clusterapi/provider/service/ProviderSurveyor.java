@@ -16,6 +16,7 @@ import io.clusterapi.provider.part.UpstreamObject;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.smallrye.mutiny.TimeoutException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Finds the parts of the infrastructure clusters and machines that upstream has made, and compares
@@ -55,7 +56,22 @@ public final class ProviderSurveyor implements Surveyor {
   @Override
   public ClusterComparison compare(ClusterSnapshot snapshot, boolean asksCloud) {
     return new PartComparison(service.controllers(), snapshot)
-        .run(asksCloud ? drivers.all() : List.of());
+        .run(
+            asksCloud ? drivers.all() : List.of(),
+            account -> asksCloud ? findMismatch(snapshot, account) : Optional.empty());
+  }
+
+  /**
+   * A rollout since the backup may have replaced every stored host. The new ones can be adopted.
+   */
+  private Optional<String> findMismatch(ClusterSnapshot snapshot, Account account) {
+    return drivers
+        .verifier(service)
+        .findMismatch(snapshot, account)
+        .filter(
+            why ->
+                drivers.hostInventory().list(account).stream()
+                    .noneMatch(host -> host.cluster().name().equals(snapshot.cluster())));
   }
 
   @Override

@@ -12,6 +12,8 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -101,6 +103,35 @@ public abstract class ProviderContract {
   @TestFactory
   List<DynamicTest> anEditedCredentialCountsAtOnce() {
     return forEachLogin(LoginCases::anEditedCredentialCountsAtOnce);
+  }
+
+  @TestFactory
+  List<DynamicTest> anEmptyAccountChangesNothingAndTheRightOneHeals() {
+    return withAccounts(Map.of("idle, scaling and deleting", AccountCases::idleScalingAndDeleting));
+  }
+
+  @Tag("ci")
+  @TestFactory
+  List<DynamicTest> aClusterStaysInItsAccount() {
+    Map<String, Consumer<AccountCases>> stories = new TreeMap<>();
+    stories.put("if an earlier release stored it", AccountCases::storedByAnEarlierRelease);
+    stories.put("if the endpoint moves", AccountCases::movedEndpoint);
+    stories.put("after a kill in a creation", AccountCases::killedInACreation);
+    stories.put("until a user accepts another", AccountCases::accepted);
+    if (fixture instanceof PoolFixture && !(fixture instanceof ManagedFixture)) {
+      stories.put("with its pool", AccountCases::pool);
+    }
+    return withAccounts(stories);
+  }
+
+  private List<DynamicTest> withAccounts(Map<String, Consumer<AccountCases>> stories) {
+    return stories.entrySet().stream()
+        .filter(story -> Samples.hasTurn(story.getKey(), turns))
+        .map(
+            story ->
+                DynamicTest.dynamicTest(
+                    story.getKey(), () -> AccountCases.play(fixture, story.getValue())))
+        .toList();
   }
 
   /** A further fixture of a provider gets its credentials as the first does. */

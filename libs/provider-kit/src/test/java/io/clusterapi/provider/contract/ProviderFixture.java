@@ -1,5 +1,6 @@
 package io.clusterapi.provider.contract;
 
+import io.clusterapi.provider.driver.AccountProbe;
 import io.clusterapi.provider.driver.Inheritance;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.service.ProviderService;
@@ -29,6 +30,9 @@ public interface ProviderFixture extends AutoCloseable {
    * be reused.
    */
   List<PartDriver> drivers(Surroundings around);
+
+  /** Where the credentials lead. Asked after {@link #drivers}. */
+  AccountProbe accounts(Surroundings around);
 
   /** The provider's take-over of upstream's resources. Asked after {@link #drivers}. */
   default Inheritance inheritance(Surroundings around) {

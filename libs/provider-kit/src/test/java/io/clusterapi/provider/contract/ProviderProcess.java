@@ -8,13 +8,17 @@ import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.operation.OperationResult;
 import io.clusterapi.loop.operation.OperationTry;
 import io.clusterapi.loop.plan.OperationState;
+import io.clusterapi.provider.driver.AccountGuard;
+import io.clusterapi.provider.driver.AccountProbe;
 import io.clusterapi.provider.driver.Inheritance;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.driver.PartOperations;
 import io.clusterapi.provider.observation.ObservationSchedule;
 import io.clusterapi.provider.observation.Observer;
+import io.clusterapi.provider.part.AccountFindings;
 import io.clusterapi.provider.service.PartDrivers;
 import io.clusterapi.provider.service.ProviderSurveyor;
+import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -38,6 +42,7 @@ final class ProviderProcess {
   private final List<PartDriver> intact;
   private final PartOperations handler;
   private final Inheritance inheritance;
+  private final AccountProbe accounts;
   private final Observer observer;
   private final Set<String> observed = new HashSet<>();
   private final PretendCredentials credentials;
@@ -56,14 +61,24 @@ final class ProviderProcess {
     time.forget();
     intact = fixture.drivers(around);
     List<PartDriver> drivers =
-        intact.stream()
-            .map(variant.drivers())
-            .<PartDriver>map(driver -> new PromptDriver(driver, PATIENCE))
-            .toList();
+        intact.stream().map(variant.drivers()).<PartDriver>map(ChangedDriver::new).toList();
+
     boolean believes = variant.has(Flaw.BELIEVES_THE_FIRST_LOOK);
     inheritance = fixture.inheritance(around);
+    accounts = fixture.accounts(around);
+    AccountGuard guard =
+        new AccountGuard(
+            partDrivers().verifier(snapshot.service),
+            key -> Uni.createFrom().item(snapshot),
+            (key, findings) -> snapshot.notice(AccountFindings.KEY, findings),
+            time.clock());
     handler =
-        new PartOperations(drivers, inheritance, time.clock(), believes ? Duration.ZERO : SETTLE);
+        new PartOperations(
+            drivers,
+            inheritance,
+            Optional.of(guard),
+            time.clock(),
+            believes ? Duration.ZERO : SETTLE);
     ObservationSchedule usual = ObservationSchedule.DEFAULT;
     observer =
         new Observer(
@@ -76,6 +91,10 @@ final class ProviderProcess {
                 usual.longest(),
                 usual.steady(),
                 believes ? Duration.ZERO : usual.doubt()));
+    // Observations answer on the calling thread, so that a run knows when they have ended.
+    observer.guardedBy(
+        (account, owners, read) ->
+            Uni.createFrom().item(guard.observe(account, owners, read).await().atMost(PATIENCE)));
   }
 
   /** Observes the parts that the cluster's watch requests name. */
@@ -141,8 +160,11 @@ final class ProviderProcess {
   }
 
   Surveyor surveyor() {
-    return new ProviderSurveyor(
-        snapshot.service, new PartDrivers(intact, inheritance, account -> List.of()));
+    return new ProviderSurveyor(snapshot.service, partDrivers());
+  }
+
+  private PartDrivers partDrivers() {
+    return new PartDrivers(intact, inheritance, account -> List.of(), accounts);
   }
 
   /** The intact driver of a kind. */

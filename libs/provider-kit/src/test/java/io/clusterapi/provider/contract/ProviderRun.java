@@ -16,6 +16,7 @@ import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.part.PartState;
 import io.clusterapi.provider.part.PartWatchRequest;
 import io.clusterapi.provider.part.Parts;
+import io.clusterapi.simulator.Simulator;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.time.Instant;
@@ -99,7 +100,7 @@ public final class ProviderRun {
         new StrictSteps(
             fixture, cloud.simulator().faults(), snapshot, cloud.withheld(), time.clock());
     this.declaring = new Declaring(fixture.service(), snapshot, around.secrets());
-    startProcess();
+    startProcess(around);
     if (fixture instanceof ManagedFixture managed) {
       declaring.declare(declared.stream().filter(object -> !PoolHosts.isPool(object)).toList());
       hosts = new PoolHosts(this, managed, declared);
@@ -117,12 +118,17 @@ public final class ProviderRun {
 
   // ---------------------------------------------------------------- the process
 
-  private void startProcess() {
-    process = new ProviderProcess(fixture, variant, around, time, snapshot);
+  private void startProcess(Surroundings cloud) {
+    process = new ProviderProcess(fixture, variant, cloud, time, snapshot);
   }
 
   /** Kills the process and starts a new one with the stored state. */
   public void restart() {
+    restartOn(around.simulator());
+  }
+
+  /** The new process has the endpoints of this cloud. */
+  void restartOn(Simulator cloud) {
     stopped = false;
     if (variant.has(Flaw.FORGETS_WHAT_IT_BEGAN)) {
       snapshot.operations().values().stream()
@@ -134,7 +140,7 @@ public final class ProviderRun {
       snapshot.objects().values().forEach(one -> snapshot.store(new Effect.Remember(one, null)));
     }
     snapshot.restore(snapshot.stored());
-    startProcess();
+    startProcess(around.on(cloud));
   }
 
   /** Tells the process of a changed Secret: {@code Secret NAMESPACE/NAME}. */

@@ -28,4 +28,8 @@ public record Surroundings(
   public BootstrapData bootstrapData() {
     return BootstrapData.from(secrets);
   }
+
+  Surroundings on(Simulator cloud) {
+    return new Surroundings(cloud, limiter, secrets, credentials, blocking, clock, judge);
+  }
 }

@@ -90,6 +90,7 @@ class ClockStepTest {
                 remembered,
                 operation.stream().toList(),
                 key -> sighting,
+                AccountFindings.NONE,
                 now));
     PartPlan plan =
         graph.plan(DesiredParts.all(List.of(PartSpec.of("a", "thing", parameters).watched())));

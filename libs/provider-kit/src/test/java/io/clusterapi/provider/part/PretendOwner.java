@@ -85,6 +85,7 @@ final class PretendOwner {
                 remembered(),
                 List.copyOf(operations.values()),
                 key -> Optional.ofNullable(observations.get(key)),
+                AccountFindings.NONE,
                 clock.instant()));
     last = deleting ? graph.remove() : graph.plan(desired);
     String before = memory;

@@ -249,13 +249,11 @@ public final class NodeadmController implements Controller<NodeadmConfig> {
 
   private static PartGraph graph(PlanningScope<NodeadmConfig, Parts> scope) {
     return new PartGraph(
-        new PartSituation(
+        PartSituation.of(
             PartOwner.of(scope.object(), scope.snapshot().cluster()),
             AwsIdentity.OWN.in(""),
             scope.memory(),
-            scope.snapshot().operations(scope.uid()),
-            key -> Optional.empty(),
-            scope.now()));
+            scope.snapshot()));
   }
 
   private static NodeadmConfigStatus status(NodeadmConfig config) {

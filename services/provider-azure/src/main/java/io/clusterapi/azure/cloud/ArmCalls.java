@@ -8,6 +8,7 @@ import io.clusterapi.loop.operation.CallNotes;
 import io.clusterapi.loop.operation.FailedCall;
 import io.clusterapi.loop.operation.Receipt;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.provider.driver.AccountIdentity;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.LimitedCalls;
@@ -15,6 +16,7 @@ import io.clusterapi.provider.limit.CallClass;
 import io.clusterapi.provider.limit.RateLimiter;
 import io.clusterapi.provider.part.Account;
 import io.smallrye.mutiny.Uni;
+import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -60,6 +62,14 @@ public final class ArmCalls {
 
   static String subscription(Account account) {
     return account.scope().substring(account.scope().indexOf('/') + 1);
+  }
+
+  Uni<AccountIdentity> identify(Account account) {
+    String place =
+        "Azure subscription "
+            + subscription(account)
+            + AccountIdentity.at(URI.create(settings.manager(environment(account))));
+    return tokens.credential(account).map(login -> AccountIdentity.ofLogin(place, login));
   }
 
   /** Fails unless Azure takes the credentials. */

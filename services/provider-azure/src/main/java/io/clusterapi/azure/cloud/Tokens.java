@@ -98,12 +98,20 @@ public final class Tokens {
 
   /** A token that is still valid. */
   Uni<String> token(Account account) {
+    return current(account).map(Token::text);
+  }
+
+  /** The credential behind the account's token. */
+  Uni<Credential> credential(Account account) {
+    return current(account).map(Token::credential);
+  }
+
+  private Uni<Token> current(Account account) {
     return kept.current(
-            account,
-            Token.class,
-            former ->
-                fetch(account, AzureSettings.audience(ArmCalls.environment(account)) + "/", former))
-        .map(Token::text);
+        account,
+        Token.class,
+        former ->
+            fetch(account, AzureSettings.audience(ArmCalls.environment(account)) + "/", former));
   }
 
   /** Drops a token that Azure refused. */

@@ -57,6 +57,11 @@ public final class Engine implements AutoCloseable {
             limiter, (action, failure) -> EngineFailures.classify(host.get(), action, failure));
   }
 
+  /** The engine's address in the form of {@code DOCKER_HOST}. */
+  public String host() {
+    return host.get();
+  }
+
   /** The engine's description of itself and its host. */
   public Uni<JsonNode> readInfo() {
     return json("describe its host", Request.of("GET", "/info"));

@@ -7,6 +7,7 @@ import io.clusterapi.loop.credential.Logins;
 import io.clusterapi.loop.proxy.Proxy;
 import io.clusterapi.loop.proxy.ProxyEnvironment;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.provider.driver.AccountIdentity;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.LimitedCalls;
@@ -98,10 +99,23 @@ public final class MaasClient implements AutoCloseable {
         () -> Uni.createFrom().deferred(() -> send(action, method, path, body)));
   }
 
+  AccountIdentity identify() {
+    URI endpoint = endpoint();
+    return AccountIdentity.ofLogin(
+        "MAAS" + AccountIdentity.at(endpoint), key().at(endpoint.toString()));
+  }
+
+  private URI endpoint() {
+    return settings.endpoint().orElseThrow(() -> missing("capi.maas.endpoint"));
+  }
+
+  private ApiKey key() {
+    return ApiKey.parse(settings.apiKey().get().orElseThrow(() -> missing("capi.maas.api-key")));
+  }
+
   private Uni<JsonNode> send(String action, HttpMethod method, String path, Form body) {
-    URI endpoint = settings.endpoint().orElseThrow(() -> missing("capi.maas.endpoint"));
-    ApiKey key =
-        ApiKey.parse(settings.apiKey().get().orElseThrow(() -> missing("capi.maas.api-key")));
+    URI endpoint = endpoint();
+    ApiKey key = key();
     return logins.call(
         key.at(endpoint.toString()),
         () ->

@@ -219,6 +219,10 @@ public final class AwsCalls {
         () -> clients.signEksToken(account, cluster));
   }
 
+  Uni<Principals.Caller> caller(Account account) {
+    return inRegion(account, () -> clients.caller(account));
+  }
+
   /** The number of the AWS account to which the credentials belong. */
   public Uni<String> accountId(Account account) {
     return call(

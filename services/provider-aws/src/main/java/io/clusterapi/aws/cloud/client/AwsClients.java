@@ -82,6 +82,10 @@ public final class AwsClients implements AutoCloseable {
     return principals.call(account, call);
   }
 
+  Uni<Principals.Caller> caller(Account account) {
+    return principals.caller(account);
+  }
+
   public Ec2AsyncClient ec2(Account account) {
     return ec2.computeIfAbsent(
         account, key -> configured(Ec2AsyncClient.builder(), key, settings.ec2()).build());

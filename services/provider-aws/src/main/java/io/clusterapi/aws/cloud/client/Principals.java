@@ -113,6 +113,14 @@ final class Principals {
     return resolve(account).replaceWithVoid();
   }
 
+  /** What decides the AWS account: the keys, and the roles that they assume. */
+  record Caller(Credential credential, String roles) {}
+
+  Uni<Caller> caller(Account account) {
+    return resolve(account)
+        .map(principal -> new Caller(principal.credential(), principal.declared()));
+  }
+
   /** Prepares and makes a call, unless AWS has lately refused the account's keys. */
   <R> Uni<R> call(Account account, Supplier<Uni<R>> call) {
     return resolve(account).flatMap(principal -> call(account, principal, call));

@@ -53,10 +53,7 @@ public final class ElasticIpDriver extends Ec2Driver {
 
   @Override
   public Uni<String> create(PartTry attempt) {
-    return networkInSight(attempt).flatMap(seen -> allocate(attempt));
-  }
 
-  private Uni<String> allocate(PartTry attempt) {
     Params.ElasticIp address = attempt.parameters(Params.ElasticIp.class);
     return calls
         .ec2(

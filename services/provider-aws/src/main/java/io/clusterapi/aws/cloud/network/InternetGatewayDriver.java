@@ -46,10 +46,7 @@ public final class InternetGatewayDriver extends Ec2Driver {
 
   @Override
   public Uni<String> create(PartTry attempt) {
-    return networkInSight(attempt).flatMap(seen -> make(attempt));
-  }
 
-  private Uni<String> make(PartTry attempt) {
     Params.InternetGateway gateway = attempt.parameters(Params.InternetGateway.class);
     return calls
         .ec2(

@@ -16,7 +16,6 @@ import io.clusterapi.provider.part.PartGraph;
 import io.clusterapi.provider.part.PartOwner;
 import io.clusterapi.provider.part.PartSituation;
 import io.clusterapi.provider.part.Parts;
-import io.clusterapi.provider.part.Sighting;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 import java.util.Optional;
@@ -93,15 +92,12 @@ public record AksFamily<C extends HasMetadata, P extends HasMetadata>(
   /** The account, also with a subscription that a lookup has found since the last plan. */
   static <T extends HasMetadata> Account account(
       AksAdapter<T> adapter, T object, ClusterSnapshot snapshot) {
-    String uid = object.getMetadata().getUid();
     PartSituation situation =
-        new PartSituation(
+        PartSituation.of(
             PartOwner.of(object, snapshot.cluster()),
             adapter.account(object, snapshot),
             stored(object, snapshot),
-            snapshot.operations(uid),
-            key -> snapshot.observation(Sighting.class, Sighting.observationKey(uid, key)),
-            snapshot.now());
+            snapshot);
     return declare(adapter, object, new PartGraph(situation).parts(), snapshot).account();
   }
 

@@ -28,11 +28,15 @@ final class Passwords {
 
   /** The digest of the user and password that count now. */
   Uni<String> current() {
+    return credential().map(Credential::digest);
+  }
+
+  Uni<Credential> credential() {
     return kept.current(
             account.account(),
             Known.class,
             former -> credentials.of(account).map(login -> new Known(credential(login))))
-        .map(known -> known.credential().digest());
+        .map(Known::credential);
   }
 
   /** Logs in, unless vCenter has lately refused this password or too many others. */

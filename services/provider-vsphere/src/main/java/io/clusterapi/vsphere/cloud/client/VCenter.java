@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterapi.http.WholeAnswer;
 import io.clusterapi.loop.proxy.ProxyEnvironment;
+import io.clusterapi.provider.driver.AccountGuard;
+import io.clusterapi.provider.driver.AccountIdentity;
 import io.clusterapi.provider.secret.KeptCredentials;
 import io.clusterapi.vsphere.planning.VCenterAccount;
 import io.smallrye.mutiny.Uni;
@@ -17,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
 /**
@@ -32,6 +35,7 @@ final class VCenter {
   private static final String REST_SESSION = "vmware-api-session-id";
   private static final String XML = "text/xml; charset=utf-8";
 
+  private final URI address;
   private final VCenterHttp http;
   private final Passwords passwords;
   private final Session soap;
@@ -40,6 +44,9 @@ final class VCenter {
   /** Names the latest session in calls. It is not the cookie. */
   private volatile String sessionKey = "";
 
+  /** Of the vCenter that got the latest login; null before the first. */
+  private final AtomicReference<String> instanceUuid = new AtomicReference<>();
+
   VCenter(
       Vertx vertx,
       ProxyEnvironment proxies,
@@ -47,11 +54,20 @@ final class VCenter {
       VSphereSettings settings,
       Credentials credentials,
       KeptCredentials kept) {
-    URI address = settings.endpoint().orElseGet(account::address);
+    this.address = settings.endpoint().orElseGet(account::address);
     this.http = new VCenterHttp(vertx, proxies, address, account.thumbprint(), settings);
     this.passwords = new Passwords(account, address, credentials, kept);
     this.soap = new Session(passwords::current, this::login, this::soapLogout, "NotAuthenticated");
     this.rest = new Session(passwords::current, this::restLogin, this::restLogout, "HTTP 401");
+  }
+
+  /** The vCenter and the user of the session. Only a login takes a call. */
+  Uni<AccountIdentity> identify() {
+    return soap.with(cookie -> passwords.credential())
+        .map(
+            login ->
+                AccountIdentity.ofLogin(
+                    "vCenter " + instanceUuid.get() + AccountIdentity.at(address), login));
   }
 
   /** Calls a method of an object, in the session. */
@@ -141,7 +157,20 @@ final class VCenter {
   }
 
   private Uni<String> login() {
-    return passwords.logIn(this::login);
+    return passwords.logIn(
+        login -> about().invoke(this::requireSameInstance).chain(() -> login(login)));
+  }
+
+  /**
+   * A call that has lost its session is repeated after the login. It must not reach another
+   * vCenter, where its references name other objects.
+   */
+  private void requireSameInstance(XmlNode about) {
+    String found = about.at("instanceUuid");
+    String before = instanceUuid.getAndSet(found);
+    if (before != null && !before.equals(found)) {
+      throw AccountGuard.changed();
+    }
   }
 
   private Uni<String> login(Credentials.Login login) {

@@ -2,6 +2,7 @@ package io.clusterapi.vsphere.cloud.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.loop.proxy.ProxyEnvironment;
+import io.clusterapi.provider.driver.AccountIdentity;
 import io.clusterapi.provider.driver.LimitedCalls;
 import io.clusterapi.provider.driver.Repetition;
 import io.clusterapi.provider.limit.CallClass;
@@ -108,6 +109,10 @@ public final class VSphereCalls implements AutoCloseable {
                                 "FindByInventoryPath",
                                 ManagedObject.SEARCH,
                                 new Xml().text("inventoryPath", "/"))));
+  }
+
+  Uni<AccountIdentity> identify(Account account) {
+    return vcenter(account).identify();
   }
 
   /** The newest API version that vCenter supports. */

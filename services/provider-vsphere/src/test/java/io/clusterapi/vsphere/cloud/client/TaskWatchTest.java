@@ -87,6 +87,8 @@ class TaskWatchTest {
     if (question.contains("<Login ")) {
       exchange.getResponseHeaders().add("Set-Cookie", "vmware_soap_session=\"s\"; Path=/");
       answer = "<LoginResponse/>";
+    } else if (question.contains("<RetrieveServiceContent ")) {
+      answer = "<Response><returnval><about/></returnval></Response>";
     } else if (question.contains("task-unknown")
         || (question.contains("task-1") && question.contains("task-2"))) {
       refused.incrementAndGet();
