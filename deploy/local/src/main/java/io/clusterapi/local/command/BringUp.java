@@ -1,6 +1,5 @@
 package io.clusterapi.local.command;
 
-import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.FurtherReplicas;
 import io.clusterapi.local.LocalStack;
@@ -70,7 +69,7 @@ final class BringUp {
     if (running.isEmpty()) {
       return Optional.of(start(records));
     }
-    refuseOtherClouds(records.recorded());
+
     if (running.containsAll(options.components())
         && FurtherReplicas.missing(running, options).isEmpty()) {
       terminal.line("The stack runs already.");
@@ -78,15 +77,6 @@ final class BringUp {
       complete(running);
     }
     return Optional.empty();
-  }
-
-  private void refuseOtherClouds(Set<Component> recorded) {
-    boolean simulated = recorded.contains(Component.SIMULATOR);
-    if (simulated != options.components().contains(Component.SIMULATOR)) {
-      throw new Failure(
-          "The stack runs with %s clouds.".formatted(simulated ? "simulated" : "real"),
-          "To change that, stop it first: ./capi down");
-    }
   }
 
   private void complete(Set<Component> running) {

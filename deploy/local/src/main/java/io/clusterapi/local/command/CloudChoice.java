@@ -12,4 +12,8 @@ enum CloudChoice {
   Options on(Options options) {
     return this == real ? options.withRealClouds() : options;
   }
+
+  String adjective() {
+    return this == real ? "real" : "simulated";
+  }
 }

@@ -94,7 +94,6 @@ final class QuickstartCommand implements Callable<Integer> {
   @Option(
       names = "--cloud",
       paramLabel = "sim|real",
-      defaultValue = "sim",
       description =
           "sim: simulated clouds (the default). real: the clouds' own endpoints and the credentials"
               + " of the environment.")
@@ -117,9 +116,12 @@ final class QuickstartCommand implements Callable<Integer> {
     if (inContainers()) {
       ContainerEngine.require(engineHost());
     }
+    Options stack = Options.of(capi.project(), capi.settings()).withInfrastructure(infrastructure);
+    // A cluster that costs money always needs the flag. Containers work with either choice.
     Options asked =
-        cloud
-            .on(Options.of(capi.project(), capi.settings()).withInfrastructure(infrastructure))
+        StoredCloudChoice.of(stack)
+            .forStart(cloud, inContainers() ? null : CloudChoice.sim)
+            .on(stack)
             .withEndsWithThisJvm(false);
     BringUp bringUp =
         new BringUp(asked, capi.terminal(), (component, exitCode) -> sayEnded(component.id()));
@@ -214,7 +216,7 @@ final class QuickstartCommand implements Callable<Integer> {
   }
 
   private boolean simulated() {
-    return cloud == CloudChoice.sim && !inContainers();
+    return cloud != CloudChoice.real && !inContainers();
   }
 
   // Real nodes take memory and time, so the first cluster of them is the smallest.

@@ -38,10 +38,8 @@ final class UpCommand implements Callable<Integer> {
   @Option(
       names = "--cloud",
       paramLabel = "sim|real",
-      defaultValue = "sim",
       description =
-          "sim: simulated clouds (the default). real: the clouds' own endpoints and the credentials"
-              + " of the environment.")
+          "sim: simulated clouds. real: the clouds' own endpoints and the credentials of the environment. Default: as at the last start, at first sim.")
   private CloudChoice cloud;
 
   @Option(
@@ -68,8 +66,12 @@ final class UpCommand implements Callable<Integer> {
     for (String infrastructure : chosen) {
       asked = asked.withInfrastructure(infrastructure);
     }
+    CloudChoice clouds = StoredCloudChoice.of(asked).forStart(cloud, null);
+    if (cloud == null && clouds == CloudChoice.real) {
+      capi.terminal().line("This state directory uses real clouds.");
+    }
     BringUp bringUp =
-        new BringUp(cloud.on(asked).withEndsWithThisJvm(!detach), capi.terminal(), this::ended);
+        new BringUp(clouds.on(asked).withEndsWithThisJvm(!detach), capi.terminal(), this::ended);
     Options options = bringUp.options();
     alive.addAll(options.components());
     Optional<LocalStack> started = bringUp.run();

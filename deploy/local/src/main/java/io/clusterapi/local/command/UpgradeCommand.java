@@ -1,17 +1,10 @@
 package io.clusterapi.local.command;
 
-import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.command.Clusterctl;
 import io.clusterapi.clusterctl.install.DataFormat;
-import io.clusterapi.local.Component;
 import io.clusterapi.local.Options;
-import io.clusterapi.local.StackRecords;
-import io.clusterapi.local.StateFolder;
 import io.clusterapi.local.upgrade.LocalUpgrade;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
@@ -41,20 +34,12 @@ final class UpgradeCommand {
       @Option(
               names = "--cloud",
               paramLabel = "sim|real",
-              description =
-                  "The clouds to run with. Default: those of the running stack, or else sim.")
+              description = "The clouds to run with. Default: as at the last start.")
           CloudChoice cloud)
       throws IOException {
     Options before = stack().options();
-    CloudChoice chosen = chooseClouds(capi.state(), cloud);
-    BringUp start = bringUp(chosen.on(before));
-    upgrade(before)
-        .apply(
-            () -> {
-              StateFolder.writePrivately(cloudsFile(capi.state()), chosen.name());
-              start.run();
-            });
-    Files.deleteIfExists(cloudsFile(capi.state()));
+    BringUp start = bringUp(StoredCloudChoice.of(before).forRestart(cloud).on(before));
+    upgrade(before).apply(start::run);
   }
 
   @Command(
@@ -69,38 +54,9 @@ final class UpgradeCommand {
                   "Also when Clusters or Machines have come or gone since, or the database does not start.")
           boolean force)
       throws IOException {
-    upgrade(stack().options()).rollBack(force);
-    Files.deleteIfExists(cloudsFile(capi.state()));
-  }
-
-  /** The upgrade stops the stack, so a repeated command cannot see its clouds without this file. */
-  private static Path cloudsFile(StateFolder state) {
-    return state.root().resolve("upgrade-clouds");
-  }
-
-  /**
-   * With the wrong clouds, the providers would take every machine for lost.
-   *
-   * @param asked the value of {@code --cloud}; null without it
-   */
-  static CloudChoice chooseClouds(StateFolder state, CloudChoice asked) throws IOException {
-    Set<Component> recorded = new StackRecords(state).recorded();
-    if (recorded.contains(Component.GATEWAY)) {
-      CloudChoice inUse =
-          recorded.contains(Component.SIMULATOR) ? CloudChoice.sim : CloudChoice.real;
-      StateFolder.writePrivately(cloudsFile(state), inUse.name());
-    }
-    if (asked != null) {
-      return asked;
-    }
-    if (Files.exists(cloudsFile(state))) {
-      return CloudChoice.valueOf(Files.readString(cloudsFile(state)));
-    }
-    if (Files.exists(state.data(Component.POSTGRES))
-        && !Files.exists(state.data(Component.SIMULATOR))) {
-      throw new Failure("This stack has never run with simulated clouds.", "Add --cloud real.");
-    }
-    return CloudChoice.sim;
+    Options options = stack().options();
+    upgrade(options).rollBack(force);
+    StoredCloudChoice.of(options).forget();
   }
 
   private BringUp stack() {

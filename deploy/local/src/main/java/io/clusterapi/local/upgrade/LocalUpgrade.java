@@ -94,6 +94,7 @@ public record LocalUpgrade(
     stopped(backup()::restore);
     out.accept("The stack is stopped. The newer data is in " + Backup.REPLACED + "/.");
     out.accept(RESTORED);
+    out.accept("With real clouds, add --cloud real: versions before 0.7 do not remember it.");
   }
 
   private void refuseToForget(StoredData before) {

@@ -1,21 +1,13 @@
 package io.clusterapi.local.upgrade;
 
-import io.clusterapi.clusterctl.install.Text;
-import io.clusterapi.embedded.ProcessRecord;
-import io.clusterapi.local.Component;
-import io.clusterapi.local.LocalStack;
-import io.clusterapi.local.ManagementPki;
 import io.clusterapi.local.Options;
-import io.clusterapi.local.StackRecords;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -26,44 +18,27 @@ import java.util.TreeMap;
  */
 record StoredData(Map<String, List<String>> migrations, Map<String, String> managed) {
 
-  /** Reads the running database, or starts it alone for a moment. */
   static StoredData read(Options options) {
-    ProcessRecord running = new StackRecords(options.state()).running().get(Component.POSTGRES);
-    if (running != null) {
-      return read(options, running.port());
-    }
-    try (LocalStack database =
-        LocalStack.start(
-            options.withComponents(Set.of(Component.POSTGRES)).withEndsWithThisJvm(true))) {
-      return read(options, database.port(Component.POSTGRES));
-    }
+    return LocalDatabase.read(options, StoredData::summarize);
   }
 
-  private static StoredData read(Options options, int port) {
-    String password = ManagementPki.secret(options.state().postgresPassword());
+  private static StoredData summarize(Connection database) throws SQLException {
     StoredData data = new StoredData(new TreeMap<>(), new TreeMap<>());
-    try (Connection database =
-        DriverManager.getConnection(
-            "jdbc:postgresql://127.0.0.1:" + port + "/capi", "capi", password)) {
-      for (var service :
-          pairs(
-                  database,
-                  "select schemaname, replace(schemaname, '_', '-') from pg_tables where tablename = 'resource'")
-              .entrySet()) {
-        database.setSchema(service.getKey());
-        String applied =
-            "select version, 'V' || version || ' ' || description from flyway_schema_history where success and version is not null order by installed_rank";
-        data.migrations.put(service.getValue(), List.copyOf(pairs(database, applied).values()));
-        data.managed.putAll(
-            pairs(
+    for (var service :
+        pairs(
                 database,
-                "select uid, split_part(kind, '.', 1) || ' ' || namespace || '/' || name from resource where kind in ('Cluster.cluster.x-k8s.io', 'Machine.cluster.x-k8s.io')"));
-      }
-      return data;
-    } catch (SQLException e) {
-      throw Text.failure(
-          "Cannot read the database: " + e.getMessage(), "See why: ./capi logs postgres");
+                "select schemaname, replace(schemaname, '_', '-') from pg_tables where tablename = 'resource'")
+            .entrySet()) {
+      database.setSchema(service.getKey());
+      String applied =
+          "select version, 'V' || version || ' ' || description from flyway_schema_history where success and version is not null order by installed_rank";
+      data.migrations.put(service.getValue(), List.copyOf(pairs(database, applied).values()));
+      data.managed.putAll(
+          pairs(
+              database,
+              "select uid, split_part(kind, '.', 1) || ' ' || namespace || '/' || name from resource where kind in ('Cluster.cluster.x-k8s.io', 'Machine.cluster.x-k8s.io')"));
     }
+    return data;
   }
 
   private static Map<String, String> pairs(Connection database, String query) throws SQLException {

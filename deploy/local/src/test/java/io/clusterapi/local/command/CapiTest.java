@@ -8,7 +8,6 @@ import io.clusterapi.local.Component;
 import io.clusterapi.local.StateFolder;
 import io.clusterapi.local.terminal.Terminal;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -181,22 +180,6 @@ class CapiTest {
   void aWrongValueIsReportedWithTheAllowedOnes() {
     assertThat(run("up", "--cloud", "moon")).isEqualTo(2);
     assertThat(err.toString()).startsWith("error: ").contains("--cloud").contains("sim, real");
-  }
-
-  @Test
-  void aRepeatedUpgradeKeepsTheCloudsOfTheStackThatItHasStopped() throws IOException {
-    StateFolder state = new StateFolder(project.resolve(".local"));
-    Files.createDirectories(state.data(Component.POSTGRES));
-    Files.createDirectories(state.data(Component.SIMULATOR));
-    new ProcessRecord(
-            "gateway", new ProcessIdentity(ProcessHandle.current().pid(), "started before"), 1)
-        .write(state.record(Component.GATEWAY));
-    assertThat(UpgradeCommand.chooseClouds(state, null)).isEqualTo(CloudChoice.real);
-
-    Files.delete(state.record(Component.GATEWAY));
-
-    assertThat(UpgradeCommand.chooseClouds(state, null)).isEqualTo(CloudChoice.real);
-    assertThat(UpgradeCommand.chooseClouds(state, CloudChoice.sim)).isEqualTo(CloudChoice.sim);
   }
 
   private int run(String... arguments) {
