@@ -194,7 +194,6 @@ capi:
     -h: {}
   quickstart:
     --cloud:
-      default: sim
       enum: [sim, real]
       takesValue: true
     --control-plane-machine-count: {takesValue: true}
@@ -225,7 +224,6 @@ capi:
     -h: {}
   up:
     --cloud:
-      default: sim
       enum: [sim, real]
       takesValue: true
     --detach: {}
