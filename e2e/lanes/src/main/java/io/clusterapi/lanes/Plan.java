@@ -127,7 +127,8 @@ record Plan(List<TestClass> classes, String newestJava) {
     return switch (test.name()) {
       case TRACING -> "e2e/tracing-lane";
       // The stored clusters have fixed addresses, which another stack could take.
-      case RELEASED, "e2e.compatibility.ReleasedChartsTest" -> "e2e/own-network mvn -B -o surefire:test -pl e2e";
+      case RELEASED, "e2e.compatibility.ReleasedChartsTest" ->
+          "e2e/own-network mvn -B -o surefire:test -pl e2e";
       default -> test.has("simulated") ? SIMULATION : "mvn -B surefire:test -pl " + test.module();
     };
   }

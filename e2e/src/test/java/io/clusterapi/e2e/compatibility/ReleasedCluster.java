@@ -19,7 +19,8 @@ public record ReleasedCluster(ApiClient api, String name) {
 
   /** The manifests whose name, PROVIDER-FLAVOR, matches a pattern. */
   public static List<String> names(String pattern) {
-    List<String> names = LastRelease.manifestNames().stream().filter(name -> name.matches(pattern)).toList();
+    List<String> names =
+        LastRelease.manifestNames().stream().filter(name -> name.matches(pattern)).toList();
     assertThat(names).as(pattern).isNotEmpty();
     return names;
   }

@@ -1,6 +1,5 @@
 package io.clusterapi.e2e.real;
 
-import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.e2e.compatibility.ReleasedCluster;
 import java.io.IOException;
