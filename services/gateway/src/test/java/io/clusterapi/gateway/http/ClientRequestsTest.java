@@ -107,17 +107,15 @@ class ClientRequestsTest {
 
   @Test
   void theSameDocumentIsReadAsJson() {
-    Reply reply = client.get("/openapi/v2", "Accept", "application/json");
+    JsonNode document = client.get("/openapi/v2", "Accept", "application/json").body();
 
-    JsonNode cluster = reply.body().path("definitions").path("io.x-k8s.cluster.v1beta2.Cluster");
+    JsonNode cluster = document.path("definitions").path("io.x-k8s.cluster.v1beta2.Cluster");
     assertThat(cluster.at("/properties/spec/properties/paused/type").asText()).isEqualTo("boolean");
-    assertThat(reply.body().findValuesAsText("$ref"))
+    assertThat(document.findValuesAsText("$ref"))
         .isNotEmpty()
         .allSatisfy(
             reference ->
-                assertThat(reply.body().at(reference.substring(1)).isObject())
-                    .as(reference)
-                    .isTrue());
+                assertThat(document.at(reference.substring(1)).isObject()).as(reference).isTrue());
     assertThat(client.get("/openapi/v2", "Accept", "text/html").code()).isEqualTo(406);
   }
 
