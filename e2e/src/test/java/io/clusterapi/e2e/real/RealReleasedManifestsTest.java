@@ -1,6 +1,5 @@
 package io.clusterapi.e2e.real;
 
-
 import io.clusterapi.e2e.compatibility.ReleasedCluster;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;

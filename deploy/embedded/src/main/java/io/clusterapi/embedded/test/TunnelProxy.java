@@ -12,6 +12,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -24,6 +25,7 @@ public final class TunnelProxy implements AutoCloseable {
   private static final String LOGIN = "plane:hunter2@x";
 
   private final ServerSocket listener;
+  private final CompletableFuture<Void> accepting;
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final List<Socket> clients = new CopyOnWriteArrayList<>();
   private final List<String> requested = new CopyOnWriteArrayList<>();
@@ -37,7 +39,7 @@ public final class TunnelProxy implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    threads.execute(this::accept);
+    accepting = CompletableFuture.runAsync(this::accept, threads);
   }
 
   /** Until this call, the proxy forbids every tunnel. */
@@ -136,6 +138,8 @@ public final class TunnelProxy implements AutoCloseable {
   @Override
   public void close() throws IOException {
     listener.close();
+    // The port takes connections until the waiting thread has left it.
+    accepting.join();
     for (Socket client : clients) {
       client.close();
     }
