@@ -96,7 +96,8 @@ class AwsIdentitiesTest {
     String host = run.machineParts("w-0").get("instance").id();
 
     keysOf("222233334444");
-    run.until("it counts as ended", () -> run.machineParts("w-0").get("instance").id() == null);
+    run.until("it says why", () -> AccountCases.findMismatch(run).isPresent());
+    assertThat(run.machineParts("w-0").get("instance").id()).isEqualTo(host);
     keysOf("111122223333");
     run.deprovision("w-0");
     run.until("the machine is gone", () -> !run.machines().contains("w-0"));
