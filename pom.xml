@@ -101,6 +101,7 @@
     <ascii-table.version>1.8.0</ascii-table.version>
     <record-builder.version>49</record-builder.version>
     <error-prone.version>2.42.0</error-prone.version>
+    <jdeb.version>1.15</jdeb.version>
     <helm-java.version>0.0.21</helm-java.version>
     <semver4j.version>6.0.0</semver4j.version>
     <!-- Generated for the protobuf of Quarkus' BOM; later versions need a later one. -->
@@ -252,6 +253,7 @@
       <dependency><groupId>io.soabase.record-builder</groupId><artifactId>record-builder-core</artifactId><version>${record-builder.version}</version></dependency>
       <dependency><groupId>dev.cel</groupId><artifactId>cel</artifactId><version>${cel.version}</version></dependency>
       <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>${re2j.version}</version></dependency>
+      <dependency><groupId>org.vafer</groupId><artifactId>jdeb</artifactId><version>${jdeb.version}</version></dependency>
       <dependency><groupId>com.marcnuri.helm-java</groupId><artifactId>helm-java</artifactId><version>${helm-java.version}</version></dependency>
       <dependency><groupId>com.marcnuri.helm-java</groupId><artifactId>linux-amd64</artifactId><version>${helm-java.version}</version></dependency>
       <dependency><groupId>org.semver4j</groupId><artifactId>semver4j</artifactId><version>${semver4j.version}</version></dependency>

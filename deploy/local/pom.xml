@@ -19,6 +19,14 @@
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><scope>runtime</scope></dependency>
     <!-- Images (./capi images). Quarkus' own Jib extension writes to a registry or a container engine only, not to files. -->
     <dependency><groupId>com.google.cloud.tools</groupId><artifactId>jib-core</artifactId></dependency>
+    <!-- Debian packages (./capi package). The exclusions are for jdeb's use as a plugin. -->
+    <dependency><groupId>org.vafer</groupId><artifactId>jdeb</artifactId>
+      <exclusions>
+        <exclusion><groupId>org.apache.maven</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>org.codehaus.plexus</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>org.sonatype.plexus</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>org.apache.ant</groupId><artifactId>ant-launcher</artifactId></exclusion>
+      </exclusions></dependency>
 
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>

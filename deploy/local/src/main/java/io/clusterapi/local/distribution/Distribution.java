@@ -8,7 +8,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,7 +39,7 @@ public record Distribution(Path project, String version) {
           "deploy/kubernetes/crds");
 
   /**
-   * Writes {@code capi-VERSION.tar.gz}.
+   * Writes {@code capi-VERSION.tar.gz}, with the native libraries as they were built.
    *
    * @param billOfMaterials names every library (CycloneDX)
    * @return the file
@@ -48,25 +47,44 @@ public record Distribution(Path project, String version) {
   public Path write(Path folder, Path billOfMaterials) {
     String name = "capi-" + version;
     Path file = folder.resolve(name + ".tar.gz");
-    Path draft = folder.resolve(name + ".tar.gz.new");
     try {
-      Files.createDirectories(folder);
-      try (PackageFile content = new PackageFile(draft, name)) {
-        addTo(content);
-        content.add(billOfMaterials, name + ".cdx.json");
-      }
-      Files.move(draft, file, StandardCopyOption.REPLACE_EXISTING);
-      return file;
+      PackageListing listing = new PackageListing();
+      addTo(listing);
+      listing.addBuildId();
+      listing.add(billOfMaterials, name + ".cdx.json");
+      return TarArchive.write(listing, name, file);
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot write " + file, e);
     }
+  }
+
+  /** The files of one platform's package, without the bill of materials. */
+  public PackageListing list(Platform platform) throws IOException {
+    return list(platform, true);
+  }
+
+  PackageListing list(Platform platform, boolean withHelm) throws IOException {
+    PackageListing listing = new PackageListing();
+    addTo(listing);
+    new PlatformAdapter(project, platform, withHelm).adapt(listing);
+    listing.addBuildId();
+    return listing;
+  }
+
+  /** The files of clusterctl alone, which suit every platform. */
+  PackageListing listClusterctl() throws IOException {
+    PackageListing listing = new PackageListing();
+    Set<Path> jars = new TreeSet<>();
+    listing.add(project.resolve("LICENSE"), "LICENSE");
+    addClusterctl(listing, jars);
+    addLicences(listing, jars);
+    return listing;
   }
 
   /** Adds all files but the bill of materials. */
   public void addTo(PackageContent content) throws IOException {
     content.add(project.resolve("capi"), "capi");
     content.link("bin/capi", "../capi");
-    content.link("bin/clusterctl", "../clusterctl/clusterctl");
     for (String document : DOCUMENTS) {
       addDocuments(content, project.resolve(document));
     }
@@ -99,12 +117,21 @@ public record Distribution(Path project, String version) {
         content, ProgramFiles.jar(project, Component.SIMULATOR), "programs/simulator", jars);
     addWithLibraries(
         content, project.resolve("deploy/local/target/capi-local.jar"), "programs/launcher", jars);
+    addClusterctl(content, jars);
+    addLicences(content, jars);
+  }
+
+  private void addClusterctl(PackageContent content, Set<Path> jars) throws IOException {
+    content.link("bin/clusterctl", "../clusterctl/clusterctl");
     content.add(project.resolve("clusterctl/clusterctl"), "clusterctl/clusterctl");
     addWithLibraries(
         content,
         project.resolve("clusterctl/target/capi-clusterctl-" + version + ".jar"),
         "clusterctl",
         jars);
+  }
+
+  private static void addLicences(PackageContent content, Set<Path> jars) throws IOException {
     Licences licences = new Licences();
     for (Path jar : jars) {
       licences.collect(jar);
