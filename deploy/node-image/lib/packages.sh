@@ -12,9 +12,16 @@ find_debian_mirror() {
 
 # Debian with the node's packages, as a layer and unpacked in root/.
 debian() {
-  cached debian "$debian_release $(digest_of_recipe debian-packages)" install_debian
+  cached debian "$debian_release $(digest_of_recipe debian-packages)" install_node_debian
 }
 
+install_node_debian() {
+  install_debian "$(paste -s -d , "$recipe/debian-packages")"
+  mkdir root
+  tar -xf layer.tar -C root --no-same-owner --no-same-permissions ./usr/bin ./usr/sbin ./usr/lib/x86_64-linux-gnu
+}
+
+# install_debian PACKAGES [OPTION...]: writes a layer into the working directory. Options go to mmdebstrap.
 install_debian() {
   require mmdebstrap "Install the package mmdebstrap."
   local url
@@ -22,13 +29,11 @@ install_debian() {
   apt-config dump | sed -n '/^Acquire::https\?::Proxy/p' >apt.conf
   # shellcheck disable=SC2016 # The hook's shell expands this.
   logged "Installing Debian $debian_release" mmdebstrap --variant=essential --aptopt="$PWD/apt.conf" \
-    --include="$(paste -s -d , "$recipe/debian-packages")" --dpkgopt=force-unsafe-io \
+    --include="$1" "${@:2}" --dpkgopt=force-unsafe-io \
     --dpkgopt='path-exclude=/usr/share/'{doc,i18n,info,locale,man}'/*' --dpkgopt='path-include=/usr/share/doc/*/copyright' \
     --customize-hook='cd "$1" && rm -f etc/hostname etc/resolv.conf etc/apt/sources.list etc/apt/apt.conf.d/99mmdebstrap' \
     "$debian_release" layer.tar "$url"
   sha256 <layer.tar >digest
-  mkdir root
-  tar -xf layer.tar -C root --no-same-owner --no-same-permissions ./usr/bin ./usr/sbin ./usr/lib/x86_64-linux-gnu
 }
 
 # etcd and etcdctl, in usr/bin.

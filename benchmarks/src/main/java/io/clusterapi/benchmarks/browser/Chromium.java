@@ -16,7 +16,8 @@ import org.openqa.selenium.logging.LoggingPreferences;
 
 /**
  * The machine's Chromium, without a window and with a profile of its own. It reaches loopback
- * addresses only. Selenium gets the paths of both programs, so it downloads and reports nothing.
+ * addresses and at most one named host. Selenium gets the paths of both programs, so it downloads
+ * and reports nothing.
  */
 public final class Chromium implements AutoCloseable {
   /** The advice to print if {@link #isInstalled} is false. */
@@ -39,6 +40,11 @@ public final class Chromium implements AutoCloseable {
 
   /** Starts a browser. The caller closes it. */
   public static Chromium start() {
+    return start("localhost");
+  }
+
+  /** Starts a browser that also resolves this host name. */
+  public static Chromium start(String host) {
     if (!isInstalled()) {
       throw new IllegalStateException(MISSING);
     }
@@ -48,10 +54,10 @@ public final class Chromium implements AutoCloseable {
             .usingDriverExecutable(find("chromedriver").orElseThrow())
             .usingAnyFreePort()
             .build();
-    return new Chromium(new ChromeDriver(service, options()));
+    return new Chromium(new ChromeDriver(service, options(host)));
   }
 
-  private static ChromeOptions options() {
+  private static ChromeOptions options(String host) {
     ChromeOptions options = new ChromeOptions();
     options.setBinary(find("chromium").orElseThrow());
     options.addArguments(
@@ -67,7 +73,7 @@ public final class Chromium implements AutoCloseable {
         "--disable-features=Translate,OptimizationHints,MediaRouter,AutofillServerCommunication",
         "--no-pings",
         "--no-proxy-server",
-        "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.*, EXCLUDE localhost");
+        "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.*, EXCLUDE localhost, EXCLUDE " + host);
     if ("root".equals(System.getProperty("user.name"))) {
       // Chromium does not start as root with its sandbox.
       options.addArguments("--no-sandbox");

@@ -62,14 +62,31 @@ final class Bash implements AutoCloseable {
 
   Bash(Path folder, Map<String, String> environment, Map<String, Program> standIns)
       throws IOException {
+    this(folder, environment, standIns, List.of());
+  }
+
+  /**
+   * @param login the command that starts bash on another host, which has the folder at the same
+   *     path
+   */
+  Bash(
+      Path folder,
+      Map<String, String> environment,
+      Map<String, Program> standIns,
+      List<String> login)
+      throws IOException {
     this.folder = folder;
     this.talk = Files.createDirectories(folder.resolve(".bash"));
     this.standIns = standIns;
-    ProcessBuilder builder = new ProcessBuilder("bash", "-c", SESSION, "bash");
+    ProcessBuilder builder =
+        new ProcessBuilder("env", "TALK=" + talk, "bash", "-c", SESSION, "bash");
+    builder.command().addAll(0, login);
+    // The session's user may be unable to create a file here.
+    Files.writeString(talk.resolve("output"), "").toFile().setWritable(true, login.isEmpty());
     builder.command().addAll(standIns.keySet());
     builder.environment().remove("KUBECONFIG");
     builder.environment().putAll(environment);
-    builder.environment().putAll(Map.of("TALK", talk.toString(), "HOME", folder.toString()));
+    builder.environment().put("HOME", folder.toString());
     process = builder.directory(folder.toFile()).redirectErrorStream(true).start();
     from = process.inputReader(UTF_8);
     to = process.outputWriter(UTF_8);

@@ -27,6 +27,16 @@ public final class Reader implements AutoCloseable {
     return reader;
   }
 
+  /**
+   * A reader on a host with real programs.
+   *
+   * @param login runs its further arguments on that host
+   * @param shared an empty directory that the host has at the same path
+   */
+  public static Reader loggedIn(List<String> login, Path shared) throws IOException {
+    return new Reader(new Bash(shared, Map.of(), Map.of(), login));
+  }
+
   static Reader beforeTheTutorial(Stack simulated, Path folder) throws IOException {
     return beforeTheTutorial(simulated, folder, Settings.root().resolve("examples"));
   }

@@ -24,13 +24,15 @@ import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 
 /** A user of the page. Each act waits until the page offers it. */
-final class Browser implements AutoCloseable {
-  private final Chromium chromium = Chromium.start();
-  private final ChromeDriver driver = chromium.driver();
+public final class Browser implements AutoCloseable {
+  private final Chromium chromium;
+  private final ChromeDriver driver;
   private final URI gateway;
 
-  Browser(URI gateway, Path downloads) {
+  public Browser(URI gateway, Path downloads) {
     this.gateway = gateway;
+    chromium = Chromium.start(gateway.getHost());
+    driver = chromium.driver();
     driver.executeCdpCommand(
         "Browser.setDownloadBehavior",
         Map.of("behavior", "allow", "downloadPath", downloads.toString()));
@@ -38,11 +40,11 @@ final class Browser implements AutoCloseable {
   }
 
   /** Goes to an address. Within the page, only the fragment changes and nothing is loaded. */
-  void open(String address) {
+  public void open(String address) {
     driver.get(gateway.resolve(address).toString());
   }
 
-  String address() {
+  public String address() {
     return driver.getCurrentUrl();
   }
 
@@ -51,7 +53,7 @@ final class Browser implements AutoCloseable {
   }
 
   /** Clicks the last button or link with this text, which is the dialog's if one is open. */
-  void click(String text) {
+  public void click(String text) {
     String path = "(//*[self::button or self::a][normalize-space()='%s'])[last()]".formatted(text);
     await(
         () -> {
@@ -70,7 +72,7 @@ final class Browser implements AutoCloseable {
     type("[data-field='%s'] :is(input, textarea)".formatted(field), text);
   }
 
-  void type(String selector, String text) {
+  public void type(String selector, String text) {
     await(() -> find(selector).sendKeys(Keys.chord(Keys.CONTROL, "a"), text));
   }
 
@@ -95,7 +97,7 @@ final class Browser implements AutoCloseable {
   }
 
   /** Waits until one element that fits has all these texts. */
-  void sees(String selector, String... texts) {
+  public void sees(String selector, String... texts) {
     await(
         () ->
             assertThat(texts(selector))
