@@ -130,7 +130,8 @@ public final class BenchStack implements AutoCloseable {
             services,
             simulator,
             false,
-            replicas);
+            replicas,
+            free.launcher());
     for (String infrastructure : wish.infrastructures()) {
       options = options.withInfrastructure(infrastructure);
     }

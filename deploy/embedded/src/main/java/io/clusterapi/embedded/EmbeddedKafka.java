@@ -47,32 +47,48 @@ public final class EmbeddedKafka extends EmbeddedServer {
   }
 
   private static EmbeddedKafka start(KafkaSettings settings, int port) {
-    Path program = KafkaProgram.unpacked(settings.cache());
-    Path configuration = settings.folder().resolve("server.properties");
-    Path ready = settings.folder().resolve("ready");
-    write(configuration, properties(settings, port));
-    delete(ready);
-    ClassDataArchive archive = archive(settings, program);
+    ClassDataArchive archive = archive(settings, KafkaProgram.unpacked(settings.cache()));
     if (!settings.endsWithThisJvm()) {
       // Completes the archive that an earlier broker wrote when another program stopped it.
       archive.finish(draft(settings));
     }
     boolean train = !archive.exists();
-    ChildProcess process =
-        ChildProcess.start(
-            new ChildSettings(
-                "Kafka",
-                command(settings, program, archive, train, configuration, ready),
-                Map.of(),
-                settings.folder(),
-                settings.logFile(),
-                settings.recordFile(),
-                port,
-                StopSignal.TERM,
-                STOP,
-                settings.endsWithThisJvm()));
-    process.awaitReady(() -> Files.exists(ready), START);
+    ChildProcess process = ChildProcess.start(prepare(settings, port, train));
+    process.awaitReady(() -> Files.exists(readyFile(settings)), START);
     return new EmbeddedKafka(process, train ? archive : null, draft(settings));
+  }
+
+  /** Writes the broker's files, and describes its process for a caller that starts it itself. */
+  public static ChildSettings prepare(KafkaSettings settings) {
+    return prepare(settings, settings.port(), false);
+  }
+
+  private static ChildSettings prepare(KafkaSettings settings, int port, boolean train) {
+    Path program = KafkaProgram.unpacked(settings.cache());
+    Path configuration = settings.folder().resolve("server.properties");
+    write(configuration, properties(settings, port));
+    delete(readyFile(settings));
+    return new ChildSettings(
+        "Kafka",
+        command(
+            settings,
+            program,
+            archive(settings, program),
+            train,
+            configuration,
+            readyFile(settings)),
+        Map.of(),
+        settings.folder(),
+        settings.logFile(),
+        settings.recordFile(),
+        port,
+        StopSignal.TERM,
+        STOP,
+        settings.endsWithThisJvm());
+  }
+
+  private static Path readyFile(KafkaSettings settings) {
+    return settings.folder().resolve("ready");
   }
 
   // A broker that outlives this JVM is stopped by another one, which must find its draft.
@@ -128,7 +144,7 @@ public final class EmbeddedKafka extends EmbeddedServer {
     command.addAll(
         List.of(
             "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
+            settings.compiler().option(),
             // Reserves room for the broker's classes, which saves two full collections.
             "-XX:MetaspaceSize=96m",
             "-XX:-UsePerfData",

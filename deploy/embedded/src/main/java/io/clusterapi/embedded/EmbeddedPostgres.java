@@ -55,19 +55,13 @@ public final class EmbeddedPostgres extends EmbeddedServer {
   }
 
   private static EmbeddedPostgres start(PostgresSettings settings, Unprivileged way, int port) {
-    Path program = PostgresProgram.unpacked(settings.cache());
-    Path data = settings.folder().resolve("data");
-    if (Files.isDirectory(data)) {
-      way.own(data);
-      requireSameMajor(program, data, settings);
-      forgetEndedServer(data, settings);
-    } else {
-      create(program, data, settings, way);
-    }
+    ChildSettings server = prepare(settings, way, port);
     long patience = System.nanoTime() + CHILDREN_END.toNanos();
     while (true) {
       try {
-        return run(program, data, settings, way, port);
+        ChildProcess process = ChildProcess.start(server);
+        process.awaitReady(() -> saysReady(server.folder(), process.pid()), START);
+        return new EmbeddedPostgres(process, settings);
       } catch (StartException e) {
         // The children of a killed server hold its shared memory for some milliseconds. A retry
         // takes longer than that. The server's log is the only sign of it.
@@ -79,23 +73,32 @@ public final class EmbeddedPostgres extends EmbeddedServer {
     }
   }
 
-  private static EmbeddedPostgres run(
-      Path program, Path data, PostgresSettings settings, Unprivileged way, int port) {
-    ChildProcess process =
-        ChildProcess.start(
-            new ChildSettings(
-                "PostgreSQL",
-                command(program, data, settings, way, port),
-                ENVIRONMENT,
-                data,
-                settings.logFile(),
-                settings.recordFile(),
-                port,
-                StopSignal.INT,
-                STOP,
-                settings.endsWithThisJvm()));
-    process.awaitReady(() -> saysReady(data, process.pid()), START);
-    return new EmbeddedPostgres(process, settings);
+  /** Creates or checks the data, and describes the process for a caller that starts it itself. */
+  public static ChildSettings prepare(PostgresSettings settings) {
+    return prepare(settings, Unprivileged.choose(), settings.port());
+  }
+
+  private static ChildSettings prepare(PostgresSettings settings, Unprivileged way, int port) {
+    Path program = PostgresProgram.unpacked(settings.cache());
+    Path data = settings.folder().resolve("data");
+    if (Files.isDirectory(data)) {
+      way.own(data);
+      requireSameMajor(program, data, settings);
+      forgetEndedServer(data, settings);
+    } else {
+      create(program, data, settings, way);
+    }
+    return new ChildSettings(
+        "PostgreSQL",
+        command(program, data, settings, way, port),
+        ENVIRONMENT,
+        data,
+        settings.logFile(),
+        settings.recordFile(),
+        port,
+        StopSignal.INT,
+        STOP,
+        settings.endsWithThisJvm());
   }
 
   private static List<String> command(

@@ -16,6 +16,7 @@ import java.util.Map;
  * @param clients how clients reach the broker
  * @param properties the broker's properties that differ from those of a single broker
  * @param heapMegabytes the JVM's largest heap
+ * @param compiler the JVM's highest compiler tier
  * @param endsWithThisJvm whether the broker ends when this JVM ends, however that happens
  */
 @RecordBuilder
@@ -29,6 +30,7 @@ public record KafkaSettings(
     ClientListener clients,
     Map<String, String> properties,
     int heapMegabytes,
+    CompilerTier compiler,
     boolean endsWithThisJvm)
     implements KafkaSettingsBuilder.With {
 
@@ -45,6 +47,7 @@ public record KafkaSettings(
         ClientListener.PLAINTEXT,
         Map.of(),
         256,
+        CompilerTier.C1,
         true);
   }
 

@@ -56,7 +56,7 @@ public final class FurtherReplicas {
                 replica.log(state),
                 replica.recordFile(state),
                 port,
-                StackRecords.signal(service),
+                ProcessDescriptions.stopSignal(service),
                 StackRecords.patience(service),
                 options.endsWithThisJvm()));
     try {
@@ -73,7 +73,7 @@ public final class FurtherReplicas {
     for (Replica replica : Replica.further(component, Replica.MOST)) {
       ChildProcess.stop(
           replica.recordFile(state),
-          StackRecords.signal(component),
+          ProcessDescriptions.stopSignal(component),
           StackRecords.patience(component));
     }
   }

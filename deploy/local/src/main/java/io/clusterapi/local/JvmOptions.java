@@ -1,5 +1,6 @@
 package io.clusterapi.local;
 
+import io.clusterapi.embedded.CompilerTier;
 import io.clusterapi.embedded.JavaCommand;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +14,10 @@ public final class JvmOptions {
 
   /** The same everywhere, since a class-data archive fits only one collector and header size. */
   public static List<String> service(int javaVersion) {
+    return service(javaVersion, CompilerTier.C1);
+  }
+
+  static List<String> service(int javaVersion, CompilerTier compiler) {
     List<String> options = new ArrayList<>(JavaCommand.LOCALE);
     options.add("-XX:+UseSerialGC");
     options.addAll(JavaCommand.compactHeaders(javaVersion));
@@ -26,8 +31,7 @@ public final class JvmOptions {
     options.add("-Dsun.net.inetaddr.ttl=5");
     // Netty and the native cryptography load libraries, at which Java 24 and newer would warn.
     options.add("--enable-native-access=ALL-UNNAMED");
-    // Halves the CPU time of a start, and is as fast as optimized code in a new service.
-    options.add("-XX:TieredStopAtLevel=1");
+    options.add(compiler.option());
     // A service's classes take 100 to 120 MB. With the default of 21 MB, growing to that size would
     // cost three collections of the whole heap at each start.
     options.add("-XX:MetaspaceSize=160m");

@@ -1,15 +1,14 @@
 package io.clusterapi.local;
 
+import io.clusterapi.local.settings.SettingCatalog;
+import io.clusterapi.local.settings.SettingsFile;
 import io.clusterapi.model.ProviderCatalog;
-import java.io.IOException;
-import java.io.Reader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Properties;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -28,7 +27,8 @@ import java.util.function.UnaryOperator;
  * @param replicas active processes of each service ({@code capi.local.replicas}, default 1)
  * @param providers providers to run ({@code capi.local.providers}, separated by commas, or {@code
  *     all}); empty without a choice
- * @param handedOn all other {@code capi.*} keys of the file: settings of the services
+ * @param handedOn the file's settings of the services and the simulator
+ * @param launcher all {@code capi.local.*} settings that have a value
  */
 public record LocalSettings(
     Path state,
@@ -37,7 +37,8 @@ public record LocalSettings(
     int heapMegabytes,
     int replicas,
     Set<String> providers,
-    Map<String, String> handedOn) {
+    Map<String, String> handedOn,
+    LauncherSettings launcher) {
   private static final String PREFIX = "capi.local.";
 
   /**
@@ -53,23 +54,22 @@ public record LocalSettings(
 
   /** Reads the settings of a project folder. */
   public static LocalSettings read(Path project, Map<String, String> environment) {
-    Path file = project.resolve("capi.properties");
-    Properties properties = new Properties();
-    if (Files.exists(file)) {
-      try (Reader reader = Files.newBufferedReader(file)) {
-        properties.load(reader);
-      } catch (IOException | IllegalArgumentException e) {
-        throw new InvalidSetting("Cannot read %s: %s".formatted(file, e.getMessage()));
-      }
-    }
+    SettingsFile file = SettingsFile.in(project);
+    refuseUnknown(file);
+    return of(project, file.values(), environment);
+  }
+
+  /** The settings for the given keys and values. */
+  public static LocalSettings of(
+      Path project, Map<String, String> properties, Map<String, String> environment) {
     UnaryOperator<String> value =
         key -> {
           String variable = variable(key);
           return environment.containsKey(variable)
               ? environment.get(variable)
-              : properties.getProperty(key);
+              : properties.get(key);
         };
-    refuseUnknown(properties, file);
+
     int offset = number(value, PREFIX + "port-offset", 0, 0, 40_000);
     Map<Component, Integer> ports = new TreeMap<>();
     for (Component component : Component.values()) {
@@ -77,9 +77,9 @@ public record LocalSettings(
       ports.put(component, number(value, component.portSetting(), standard, 1, 65_535));
     }
     Map<String, String> handedOn = new TreeMap<>();
-    properties.stringPropertyNames().stream()
-        .filter(key -> key.startsWith("capi.") && !key.startsWith(PREFIX))
-        .forEach(key -> handedOn.put(key, properties.getProperty(key)));
+    properties.keySet().stream()
+        .filter(key -> SettingCatalog.isPassedOn(key) && !key.startsWith(PREFIX))
+        .forEach(key -> handedOn.put(key, properties.get(key)));
     String state = value.apply(PREFIX + "state");
     return new LocalSettings(
         state == null ? StateFolder.standard(project) : project.resolve(state),
@@ -88,7 +88,8 @@ public record LocalSettings(
         number(value, PREFIX + "heap", 192, 32, 65_536),
         number(value, PREFIX + "replicas", 1, 1, Replica.MOST),
         providers(value.apply(PREFIX + "providers")),
-        handedOn);
+        handedOn,
+        launcher(value));
   }
 
   /** The environment variable for a key. */
@@ -96,21 +97,26 @@ public record LocalSettings(
     return key.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_");
   }
 
-  private static void refuseUnknown(Properties properties, Path file) {
-    for (String key : properties.stringPropertyNames()) {
-      boolean known =
-          !key.startsWith(PREFIX)
-              || key.equals(PREFIX + "state")
-              || key.equals(PREFIX + "start-timeout")
-              || key.equals(PREFIX + "heap")
-              || key.equals(PREFIX + "replicas")
-              || key.equals(PREFIX + "port-offset")
-              || key.equals(PREFIX + "providers")
-              || Component.named(key.replaceAll("^capi\\.local\\.(.*)\\.port$", "$1")).isPresent();
-      if (!known) {
+  private static LauncherSettings launcher(UnaryOperator<String> value) {
+    Map<String, String> values = new TreeMap<>();
+    for (String key : SettingCatalog.keys()) {
+      if (key.startsWith(PREFIX) && value.apply(key) != null) {
+        Optional<String> problem = SettingCatalog.findProblem(key, value.apply(key));
+        if (problem.isPresent()) {
+          throw new InvalidSetting(problem.get());
+        }
+        values.put(key, value.apply(key));
+      }
+    }
+    return new LauncherSettings(values);
+  }
+
+  private static void refuseUnknown(SettingsFile file) {
+    for (String key : file.values().keySet()) {
+      if (key.startsWith(PREFIX) && SettingCatalog.typeOf(key).isEmpty()) {
         throw new InvalidSetting(
             "%s: there is no setting %s. The settings are in docs/guide/configuration.md."
-                .formatted(file, key));
+                .formatted(file.path(), key));
       }
     }
   }
@@ -124,7 +130,7 @@ public record LocalSettings(
     Set<String> providers =
         chosen.equals("all")
             ? Set.copyOf(Component.infrastructures())
-            : Set.of(chosen.split("\\s*,\\s*"));
+            : Set.copyOf(List.of(chosen.split("\\s*,\\s*")));
     for (String provider : providers) {
       if (!known.contains(provider)) {
         throw new InvalidSetting(

@@ -1,17 +1,13 @@
 package io.clusterapi.local;
 
 import io.clusterapi.embedded.ChildProcess;
-import io.clusterapi.embedded.ChildSettings;
 import io.clusterapi.embedded.EmbeddedKafka;
 import io.clusterapi.embedded.EmbeddedPostgres;
-import io.clusterapi.embedded.KafkaSettings;
 import io.clusterapi.embedded.Ports;
-import io.clusterapi.embedded.PostgresSettings;
 import io.clusterapi.embedded.ProcessRecord;
 import io.clusterapi.embedded.Running;
 import io.clusterapi.embedded.StartException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,6 +35,7 @@ public final class LocalStack implements AutoCloseable {
 
   private final Options options;
   private final ManagementPki pki;
+  private final ProcessDescriptions processes;
   private final StackListener listener;
   private final Launcher launcher;
   private final Map<Component, Running> running = Collections.synchronizedMap(new TreeMap<>());
@@ -53,6 +50,7 @@ public final class LocalStack implements AutoCloseable {
   private LocalStack(Options options, StackListener listener, Optional<Launcher> launcher) {
     this.options = options;
     this.listener = listener;
+    this.processes = new ProcessDescriptions(options);
     this.launcher = launcher.orElse(this::startProcess);
     this.pki = new ManagementPki(options.state());
   }
@@ -202,10 +200,10 @@ public final class LocalStack implements AutoCloseable {
 
   private Running startProcess(Component component, Map<String, String> settings) {
     if (component == Component.KAFKA) {
-      return EmbeddedKafka.start(kafkaSettings());
+      return EmbeddedKafka.start(processes.kafka());
     }
     return component == Component.POSTGRES
-        ? EmbeddedPostgres.start(postgresSettings())
+        ? EmbeddedPostgres.start(processes.postgres())
         : startProgram(component, settings, List.of());
   }
 
@@ -213,7 +211,7 @@ public final class LocalStack implements AutoCloseable {
     Instant start = Instant.now();
     listener.starting(component);
     try {
-      Running process = launcher.start(component, settings(component));
+      Running process = launcher.start(component, processes.settings(component));
       running.put(component, process);
       process.onExit().thenAccept(exitCode -> ended(component, process, exitCode));
       listener.ready(component, Duration.between(start, Instant.now()));
@@ -229,48 +227,11 @@ public final class LocalStack implements AutoCloseable {
     }
   }
 
-  private KafkaSettings kafkaSettings() {
-    StateFolder state = options.state();
-    return KafkaSettings.in(state.data(Component.KAFKA))
-        .withFiles(state.log(Component.KAFKA), state.record(Component.KAFKA))
-        .withCache(options.cache())
-        .withPort(port(Component.KAFKA), Component.KAFKA.portSetting())
-        .withEndsWithThisJvm(options.endsWithThisJvm());
-  }
-
-  private PostgresSettings postgresSettings() {
-    StateFolder state = options.state();
-    PostgresSettings usual = PostgresSettings.in(state.data(Component.POSTGRES));
-    return usual
-        .withMaxConnections(usual.maxConnections() * options.replicas())
-        .withFiles(state.log(Component.POSTGRES), state.record(Component.POSTGRES))
-        .withCache(options.cache())
-        .withPort(port(Component.POSTGRES), Component.POSTGRES.portSetting())
-        .withPassword(ManagementPki.secret(state.postgresPassword()))
-        .withEndsWithThisJvm(options.endsWithThisJvm());
-  }
-
   private ChildProcess startProgram(
       Component component, Map<String, String> settings, List<String> jvmOptions) {
     Program program = Program.of(component, options);
     program.requireBuilt();
-    StateFolder state = options.state();
-    boolean simulator = component == Component.SIMULATOR;
-    ChildProcess process =
-        ChildProcess.start(
-            new ChildSettings(
-                component.id(),
-                program.command(options, simulator ? asProperties(settings) : jvmOptions),
-                simulator ? Map.of() : settings,
-                null,
-                state.log(component),
-                state.record(component),
-                port(component),
-                StackRecords.signal(component),
-                options.training()
-                    ? StackRecords.WRITING_ARCHIVE
-                    : StackRecords.patience(component),
-                options.endsWithThisJvm()));
+    ChildProcess process = ChildProcess.start(processes.program(component, settings, jvmOptions));
     // Registered from now on, so that a failed or interrupted start stops it too.
     running.put(component, process);
     process.awaitReady(Health.of(component, port(component), pki), options.startWithin());
@@ -282,34 +243,8 @@ public final class LocalStack implements AutoCloseable {
 
   /** Starts a service and stops it again. Its JVM writes the names of its classes to the file. */
   void listClasses(Component service, Path file) {
-    startProgram(service, settings(service), List.of("-XX:DumpLoadedClassList=" + file)).close();
-  }
-
-  private Map<String, String> settings(Component component) {
-    return switch (component.role()) {
-      case BASE -> Map.of();
-      case CLOUD -> simulatorSettings();
-      case SERVICE -> ServiceEnvironment.of(component, options, pki);
-    };
-  }
-
-  private Map<String, String> simulatorSettings() {
-    Map<String, String> settings = new TreeMap<>();
-    settings.put("capi.simulator.port", Integer.toString(port(Component.SIMULATOR)));
-    settings.put("capi.simulator.data", options.state().data(Component.SIMULATOR).toString());
-    if (Files.exists(options.state().simulatedImages())) {
-      // Written again, since ports and programs may have changed.
-      SimulatedImages.write(options);
-      settings.put("capi.simulator.workload.images", options.state().simulatedImages().toString());
-    }
-    settings.putAll(options.simulatorSettings());
-    return settings;
-  }
-
-  private static List<String> asProperties(Map<String, String> settings) {
-    return settings.entrySet().stream()
-        .map(each -> "-D%s=%s".formatted(each.getKey(), each.getValue()))
-        .toList();
+    startProgram(service, processes.settings(service), List.of("-XX:DumpLoadedClassList=" + file))
+        .close();
   }
 
   private void ended(Component component, Running process, int exitCode) {

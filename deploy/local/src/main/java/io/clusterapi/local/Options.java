@@ -27,6 +27,7 @@ import java.util.stream.Collectors;
  * @param training whether programs without a class-data archive write one when they first stop,
  *     which takes some seconds each
  * @param replicas active processes of each service but the gateway
+ * @param launcher the other {@code capi.local.*} settings
  */
 @RecordBuilder
 public record Options(
@@ -40,7 +41,8 @@ public record Options(
     Map<String, String> serviceSettings,
     Map<String, String> simulatorSettings,
     boolean training,
-    int replicas)
+    int replicas,
+    LauncherSettings launcher)
     implements OptionsBuilder.With {
 
   // Such a start has no archive and records classes. On a busy machine it takes longer than any
@@ -60,7 +62,8 @@ public record Options(
         handedOn(settings, false),
         simulatorSettings(settings),
         false,
-        settings.replicas());
+        settings.replicas(),
+        settings.launcher());
   }
 
   // Simulators on one machine need different load balancer addresses.
@@ -101,7 +104,8 @@ public record Options(
         Map.of(),
         Map.of("capi.simulator.load-balancer.addresses", ownAddresses()),
         false,
-        1);
+        1,
+        LauncherSettings.DEFAULTS);
   }
 
   // The user's stack has 127.64.0.0/10. This is one of 2,032 blocks above it.

@@ -124,7 +124,8 @@ public record StackRecords(StateFolder state) {
           }
           Duration within =
               runs && writesArchive(left.get(component)) ? WRITING_ARCHIVE : patience(component);
-          ChildProcess.stop(state.record(component), signal(component), within);
+          ChildProcess.stop(
+              state.record(component), ProcessDescriptions.stopSignal(component), within);
           if (runs) {
             listener.stopped(component, Duration.between(start, Instant.now()));
           }
@@ -151,11 +152,8 @@ public record StackRecords(StateFolder state) {
         .isPresent();
   }
 
-  static StopSignal signal(Component component) {
-    return component == Component.POSTGRES ? StopSignal.INT : StopSignal.TERM;
-  }
-
-  static Duration patience(Component component) {
+  /** How long a clean stop may take. */
+  public static Duration patience(Component component) {
     return component.role() == Component.Role.BASE ? BASE_STOP : SERVICE_STOP;
   }
 

@@ -64,6 +64,11 @@ public record StateFolder(Path root) {
     }
   }
 
+  /** The file that says whether the clusters are real or simulated. */
+  public Path cloudChoice() {
+    return root.resolve("data").resolve("clouds");
+  }
+
   private Path infrastructureNames() {
     return root.resolve("data").resolve("infrastructures");
   }

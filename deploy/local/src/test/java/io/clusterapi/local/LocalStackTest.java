@@ -269,7 +269,8 @@ class LocalStackTest {
         Map.of(),
         Map.of(),
         false,
-        1);
+        1,
+        LauncherSettings.DEFAULTS);
   }
 
   private static List<ProcessIdentity> identities(LocalStack stack) {

@@ -1,10 +1,14 @@
 package io.clusterapi.local.command;
 
+import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.command.Clusterctl;
 import io.clusterapi.local.LocalSettings;
 import io.clusterapi.local.StateFolder;
+import io.clusterapi.local.install.Installation;
+import io.clusterapi.local.settings.SettingsFile;
 import io.clusterapi.local.terminal.Terminal;
 import java.nio.file.Path;
+import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -25,6 +29,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
       BootstrapCommand.class,
       UpCommand.class,
       DownCommand.class,
+      InstallCommand.class,
+      UninstallCommand.class,
+      RunCommand.class,
       StatusCommand.class,
       LogsCommand.class,
       ApplyCommand.class,
@@ -47,9 +54,15 @@ public final class Capi implements Runnable {
 
   private final Path project;
   private final Terminal terminal;
+  private final Installation server;
   private LocalSettings settings;
 
   Capi(Path project, Terminal terminal) {
+    this(project, terminal, Installation.onThisServer());
+  }
+
+  Capi(Path project, Terminal terminal, Installation server) {
+    this.server = server;
     this.project = project;
     this.terminal = terminal;
   }
@@ -89,10 +102,52 @@ public final class Capi implements Runnable {
     return project;
   }
 
-  /** The user's settings in {@code capi.properties} and the environment. */
+  /** This server's installation, which need not exist. */
+  Installation server() {
+    return server;
+  }
+
+  /** The installation, if commands act on it and not on a stack of {@code capi up}. */
+  Optional<Installation> installation() {
+    return Optional.of(server).filter(each -> each.isManagedFrom(project));
+  }
+
+  /** Rejects a command that would start or stop processes behind systemd's back. */
+  void rejectOnInstallation(String systemctlVerb) {
+    if (installation().isPresent()) {
+      throw new Failure(
+          "systemd runs this server's installation.",
+          "Use: sudo systemctl %s capi.target\nFor a separate stack, name a directory in CAPI_LOCAL_STATE."
+              .formatted(systemctlVerb));
+    }
+  }
+
+  /** The failure of a command that needs running processes. */
+  Failure notRunning() {
+    return installation().isPresent()
+        ? new Failure(
+            "The installation does not run.", "Start it: sudo systemctl start capi.target")
+        : new Failure("The stack does not run.", "Start it: ./capi up --detach");
+  }
+
+  /** Where commands write kubeconfigs. On an installation, that is the caller's own directory. */
+  StateFolder output() {
+    return installation().isPresent() ? new StateFolder(StateFolder.standard(project)) : state();
+  }
+
+  /** Warns of the settings that {@code capi install} would reject. */
+  void warnOfSettings() {
+    SettingsFile file = SettingsFile.in(project);
+    file.findProblems().forEach(problem -> System.err.println("warning: " + file + ": " + problem));
+  }
+
+  /** The installation's settings, or those in {@code capi.properties} and the environment. */
   LocalSettings settings() {
     if (settings == null) {
-      settings = LocalSettings.read(project, System.getenv());
+      settings =
+          installation().isPresent()
+              ? server.settings(server.appliedSettings())
+              : LocalSettings.read(project, System.getenv());
     }
     return settings;
   }

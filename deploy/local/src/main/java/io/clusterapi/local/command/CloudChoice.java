@@ -1,5 +1,6 @@
 package io.clusterapi.local.command;
 
+import io.clusterapi.local.Component;
 import io.clusterapi.local.Options;
 
 /** The kind of clouds that a stack uses. */
@@ -8,6 +9,10 @@ enum CloudChoice {
   sim,
   /** The clouds' own endpoints, with the credentials of the environment. */
   real;
+
+  static CloudChoice of(Options options) {
+    return options.components().contains(Component.SIMULATOR) ? sim : real;
+  }
 
   Options on(Options options) {
     return this == real ? options.withRealClouds() : options;

@@ -16,6 +16,7 @@ final class DownCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    capi.rejectOnInstallation("stop");
     StackRecords records = new StackRecords(capi.state());
     try (StackRecords.Lock lock = records.lock()) {
       boolean anything = records.stopAll(new StopProgress(capi.terminal()));

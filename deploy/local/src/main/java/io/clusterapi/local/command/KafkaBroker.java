@@ -62,7 +62,7 @@ final class KafkaBroker {
     }
     ProcessRecord kafka = new StackRecords(capi.state()).running().get(Component.KAFKA);
     if (kafka == null) {
-      throw new Failure("The stack does not run.", "Start it: ./capi up --detach");
+      throw capi.notRunning();
     }
     return "127.0.0.1:" + kafka.port();
   }

@@ -60,7 +60,7 @@ final class KubeconfigCommand implements Callable<Integer> {
     boolean simulated = new StackRecords(capi.state()).running().containsKey(Component.SIMULATOR);
     return ClusterKubeconfig.write(
             api,
-            capi.state(),
+            capi.output(),
             namespace,
             cluster,
             simulated

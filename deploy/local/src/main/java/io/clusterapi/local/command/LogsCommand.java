@@ -5,13 +5,18 @@ import io.clusterapi.embedded.LogFile;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.LogFollower;
 import io.clusterapi.local.StateFolder;
+import io.clusterapi.local.install.Installation;
+import io.clusterapi.local.install.JournalFollower;
+import io.clusterapi.local.install.Systemd;
 import io.clusterapi.local.log.LogEntry;
 import io.clusterapi.local.log.LogFilter;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -24,6 +29,7 @@ import picocli.CommandLine.ParentCommand;
     mixinStandardHelpOptions = true)
 final class LogsCommand implements Callable<Integer> {
   private static final int OF_ALL = 10;
+  private static final int JOURNAL_LINES = 20_000;
 
   @ParentCommand private Capi capi;
 
@@ -57,8 +63,19 @@ final class LogsCommand implements Callable<Integer> {
   public Integer call() throws Exception {
     StateFolder state = capi.state();
     List<Component> chosen = service == null ? Component.values() : List.of(named());
+    Optional<Systemd> systemd = capi.installation().map(Installation::systemd);
     List<Component> present =
-        chosen.stream().filter(each -> Files.exists(state.log(each))).toList();
+        chosen.stream()
+            .filter(
+                each ->
+                    systemd.isPresent()
+                        ? systemd.get().components().contains(each)
+                        : Files.exists(state.log(each)))
+            .toList();
+    if (present.isEmpty() && systemd.isPresent()) {
+      throw new Failure(
+          "The installation has no %s.".formatted(service), "See its components: sudo capi status");
+    }
     if (present.isEmpty()) {
       throw new Failure(
           "There is no log yet%s.".formatted(service == null ? "" : " of " + service),
@@ -70,7 +87,10 @@ final class LogsCommand implements Callable<Integer> {
     long shown = 0;
     for (Component component : present) {
       int lines = tail != null ? tail : several ? OF_ALL : Integer.MAX_VALUE;
-      List<String> written = LogFile.tail(state.log(component), Integer.MAX_VALUE).lines().toList();
+      List<String> written =
+          systemd.isPresent()
+              ? systemd.get().log(component, JOURNAL_LINES)
+              : LogFile.tail(state.log(component), Integer.MAX_VALUE).lines().toList();
       List<String> last = filters.get(component).last(written, lines);
       last.forEach(line -> capi.terminal().line(prefix(component, several) + line));
       shown += last.size();
@@ -80,14 +100,17 @@ final class LogsCommand implements Callable<Integer> {
           .line("Nothing of level %s or above. More: --level INFO".formatted(least(several)));
     }
     if (follow) {
-      LogFollower.follow(
-          state,
-          present,
+      BiConsumer<Component, String> show =
           (component, line) ->
               filters
                   .get(component)
                   .shown(line)
-                  .ifPresent(text -> capi.terminal().line(prefix(component, several) + text)));
+                  .ifPresent(text -> capi.terminal().line(prefix(component, several) + text));
+      if (systemd.isPresent()) {
+        JournalFollower.follow(present, show);
+      } else {
+        LogFollower.follow(state, present, show);
+      }
     }
     return 0;
   }

@@ -1,7 +1,6 @@
 package io.clusterapi.local.command;
 
 import io.clusterapi.clusterctl.ApiClient;
-import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.StackRecords;
 
@@ -12,7 +11,7 @@ final class ManagementApi {
   /** A client, after checking that the stack runs. */
   static ApiClient connect(Capi capi) {
     if (!new StackRecords(capi.state()).running().containsKey(Component.GATEWAY)) {
-      throw new Failure("The stack does not run.", "Start it: ./capi up --detach");
+      throw capi.notRunning();
     }
     return ApiClient.of(capi.state().adminKubeconfig());
   }

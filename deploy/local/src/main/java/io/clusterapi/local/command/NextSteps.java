@@ -23,6 +23,16 @@ final class NextSteps {
     terminal.line("Look, stop      ./capi status   ./capi logs   ./capi down");
   }
 
+  /** It prints no sign-in link, since the output of an installation often ends up in a log. */
+  static void printForInstallation(Terminal terminal, Options options) {
+    terminal.line("");
+    terminal.line(
+        "Use kubectl     sudo kubectl --kubeconfig %s get clusters"
+            .formatted(options.state().adminKubeconfig()));
+    terminal.line("Web UI          sudo capi page");
+    terminal.line("Health, logs    sudo capi status   sudo capi logs");
+  }
+
   private static void printLink(Terminal terminal, Options options) {
     try {
       String link = PageCommand.createLink(ApiClient.of(options.state().adminKubeconfig()));

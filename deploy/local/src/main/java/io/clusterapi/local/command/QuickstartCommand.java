@@ -8,6 +8,7 @@ import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.command.options.Seconds;
 import io.clusterapi.clusterctl.generate.CompleteFlavor;
 import io.clusterapi.clusterctl.tree.ClusterObjects;
+import io.clusterapi.local.Component;
 import io.clusterapi.local.LocalSettings;
 import io.clusterapi.local.Options;
 import io.clusterapi.local.cluster.Bundle;
@@ -19,6 +20,7 @@ import io.clusterapi.local.cluster.Recipe;
 import io.clusterapi.local.cluster.Values;
 import io.clusterapi.model.infrastructure.docker.descriptor.DockerDescriptor;
 import io.clusterapi.model.infrastructure.docker.descriptor.EngineHost;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -116,20 +118,10 @@ final class QuickstartCommand implements Callable<Integer> {
     if (inContainers()) {
       ContainerEngine.require(engineHost());
     }
-    Options stack = Options.of(capi.project(), capi.settings()).withInfrastructure(infrastructure);
-    // A cluster that costs money always needs the flag. Containers work with either choice.
-    Options asked =
-        StoredCloudChoice.of(stack)
-            .forStart(cloud, inContainers() ? null : CloudChoice.sim)
-            .on(stack)
-            .withEndsWithThisJvm(false);
-    BringUp bringUp =
-        new BringUp(asked, capi.terminal(), (component, exitCode) -> sayEnded(component.id()));
-    bringUp.run();
-    Options options = bringUp.options();
+    Options options = capi.installation().isPresent() ? requireInstalledProvider() : startStack();
 
     Instant start = Instant.now();
-    ApiClient api = ApiClient.of(options.state().adminKubeconfig());
+    ApiClient api = ManagementApi.connect(capi);
     capi.terminal().line("");
     Optional<String> obstacle = findObstacleToAddons(api, options);
     if (obstacle.isPresent()) {
@@ -146,20 +138,24 @@ final class QuickstartCommand implements Callable<Integer> {
     ClusterKubeconfig kubeconfig =
         ClusterKubeconfig.write(
             api,
-            options.state(),
+            capi.output(),
             namespace,
             name,
             simulated() ? Optional.of(options.simulatedDns()) : Optional.empty());
     if (inContainers()) {
       showFirstPod(kubeconfig.file(), recipe);
     }
-    NextSteps.print(capi.terminal(), options);
+    if (capi.installation().isPresent()) {
+      NextSteps.printForInstallation(capi.terminal(), options);
+    } else {
+      NextSteps.print(capi.terminal(), options);
+    }
     capi.terminal()
         .line(
             "The new cluster kubectl --kubeconfig %s get nodes"
                 .formatted(NextSteps.shown(capi.project(), kubeconfig.file())));
     kubeconfig.hiddenName().ifPresent(this::sayHidden);
-    if (simulated()) {
+    if (simulated() && capi.installation().isEmpty()) {
       capi.terminal().line("Real nodes      ./capi quickstart --infrastructure docker --name real");
     }
     capi.terminal().line("");
@@ -176,6 +172,38 @@ final class QuickstartCommand implements Callable<Integer> {
                 recipe.workers(),
                 took.toMillis() / 1000.0));
     return 0;
+  }
+
+  private Options startStack() throws IOException {
+    Options stack = Options.of(capi.project(), capi.settings()).withInfrastructure(infrastructure);
+    capi.warnOfSettings();
+    // A cluster that costs money always needs the flag. Containers work with either choice.
+    Options asked =
+        StoredCloudChoice.of(stack)
+            .forStart(cloud, inContainers() ? null : CloudChoice.sim)
+            .on(stack)
+            .withEndsWithThisJvm(false);
+    BringUp bringUp =
+        new BringUp(asked, capi.terminal(), (component, exitCode) -> sayEnded(component.id()));
+    bringUp.run();
+    return bringUp.options();
+  }
+
+  private Options requireInstalledProvider() {
+    Options options = capi.server().options();
+    CloudChoice installed = CloudChoice.of(options);
+    if (requireNonNullElse(cloud, inContainers() ? installed : CloudChoice.sim) != installed) {
+      throw new Failure(
+          "The installation uses %s clouds.".formatted(installed.adjective()),
+          "To create the cluster there, use --cloud " + installed + ".");
+    }
+    if (!options.components().contains(Component.provider(infrastructure))) {
+      throw new Failure(
+          "The installation lacks the provider %s.".formatted(infrastructure),
+          "Choose another with --infrastructure, or add it: sudo capi install --infrastructure "
+              + infrastructure);
+    }
+    return options;
   }
 
   private boolean wantsAddons() {

@@ -8,7 +8,12 @@ import io.clusterapi.local.Component;
 import io.clusterapi.local.ComponentStatus;
 import io.clusterapi.local.ManagementPki;
 import io.clusterapi.local.Replica;
+import io.clusterapi.local.StackRecords;
 import io.clusterapi.local.StackStatus;
+import io.clusterapi.local.install.Installation;
+import io.clusterapi.local.install.Release;
+import io.clusterapi.local.install.Systemd;
+import io.clusterapi.local.terminal.Terminal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -27,6 +32,9 @@ final class StatusCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     List<ComponentStatus> all = StackStatus.of(capi.state());
+    if (capi.installation().isPresent()) {
+      return showInstallation(capi.server(), all) ? 0 : 1;
+    }
     if (all.stream().allMatch(each -> each.condition() == ComponentStatus.Condition.STOPPED)) {
       capi.terminal().line("Nothing runs. Start it: ./capi up --detach");
       return 1;
@@ -51,6 +59,38 @@ final class StatusCommand implements Callable<Integer> {
       capi.terminal().line("See its log: ./capi logs " + name);
     }
     return showReplicas() && trouble.isEmpty() ? 0 : 1;
+  }
+
+  /** Returns whether every unit is healthy. */
+  private boolean showInstallation(Installation installation, List<ComponentStatus> all) {
+    Terminal terminal = capi.terminal();
+    Systemd systemd = installation.systemd();
+    List<Component> installed = systemd.components();
+    List<ComponentStatus> units =
+        all.stream().filter(each -> installed.contains(each.component())).toList();
+    terminal.line(
+        "Release %s, with %s clouds"
+            .formatted(
+                installation.currentRelease().map(Release::name).orElse("unknown"),
+                CloudChoice.of(installation.options()).adjective()));
+    installation.findUnappliedChange().ifPresent(change -> terminal.line("warning: " + change));
+    if (new StackRecords(capi.state()).running().isEmpty()) {
+      terminal.line(capi.notRunning().text());
+      return false;
+    }
+    terminal.line(table(units));
+    for (ComponentStatus each : units) {
+      String name = each.component().id();
+      int restarts = systemd.restarts(each.component());
+      if (restarts > 0) {
+        terminal.line("%s: restarts by systemd: %d".formatted(name, restarts));
+      }
+      each.troubles().forEach(why -> terminal.line(name + ": " + why));
+      if (each.condition() != ComponentStatus.Condition.READY) {
+        terminal.line("See its log: sudo capi logs " + name);
+      }
+    }
+    return units.stream().allMatch(each -> each.condition() == ComponentStatus.Condition.READY);
   }
 
   /** Answers whether all further replicas run and are healthy. */

@@ -66,6 +66,11 @@ final class StoredCloudChoice {
     return store(choose(asked, null));
   }
 
+  /** Rejects clouds that do not have the stored clusters. It stores nothing. */
+  void check(CloudChoice asked) throws IOException {
+    choose(asked, null);
+  }
+
   /** An earlier release may switch the clouds without updating the file. */
   void forget() throws IOException {
     Files.deleteIfExists(file());
@@ -177,6 +182,6 @@ final class StoredCloudChoice {
   }
 
   private Path file() {
-    return state.root().resolve("data").resolve("clouds");
+    return state.cloudChoice();
   }
 }

@@ -56,8 +56,10 @@ final class UpCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
+    capi.rejectOnInstallation("start");
     Options asked = Options.of(capi.project(), capi.settings());
-    List<String> chosen = infrastructures();
+    capi.warnOfSettings();
+    List<String> chosen = expand(more);
     if (chosen.isEmpty()
         && capi.settings().providers().isEmpty()
         && asked.state().infrastructures().isEmpty()) {
@@ -66,7 +68,9 @@ final class UpCommand implements Callable<Integer> {
     for (String infrastructure : chosen) {
       asked = asked.withInfrastructure(infrastructure);
     }
-    CloudChoice clouds = StoredCloudChoice.of(asked).forStart(cloud, null);
+    CloudChoice wanted =
+        cloud != null ? cloud : asked.launcher().cloud().map(CloudChoice::valueOf).orElse(null);
+    CloudChoice clouds = StoredCloudChoice.of(asked).forStart(wanted, null);
     if (cloud == null && clouds == CloudChoice.real) {
       capi.terminal().line("This state directory uses real clouds.");
     }
@@ -83,7 +87,8 @@ final class UpCommand implements Callable<Integer> {
     return 0;
   }
 
-  private List<String> infrastructures() {
+  /** The providers that the values of {@code --infrastructure} name. */
+  static List<String> expand(List<String> more) {
     List<String> known = ProviderCatalog.names();
     for (String each : more) {
       if (!each.equals("all") && !known.contains(each)) {

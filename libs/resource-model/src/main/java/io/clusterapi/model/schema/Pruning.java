@@ -11,7 +11,7 @@ import java.util.Map;
  * Kubernetes' pruning: removes unknown fields and null values. Kubernetes keeps null where a schema
  * allows it, but for these kinds it always means the same as an absent field.
  */
-final class Pruning {
+public final class Pruning {
   /** The largest distance of a suggestion, which allows two typing errors. */
   private static final int NEAR = 2;
 
@@ -52,7 +52,8 @@ final class Pruning {
         path.toString(), near == null ? "" : "did you mean \"" + near + "\"?");
   }
 
-  private static String nearest(String name, Collection<String> known) {
+  /** The known name of which the given one may be a misspelling, or null. */
+  public static String nearest(String name, Collection<String> known) {
     String best = null;
     int distance = NEAR + 1;
     for (String candidate : known) {

@@ -1,0 +1,189 @@
+package io.clusterapi.local.command;
+
+import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.local.ProgramFiles;
+import io.clusterapi.local.StackRecords;
+import io.clusterapi.local.install.BackupSetup;
+import io.clusterapi.local.install.InstallPlan;
+import io.clusterapi.local.install.InstallPlanner;
+import io.clusterapi.local.install.InstallStep;
+import io.clusterapi.local.install.Installation;
+import io.clusterapi.local.install.Installer;
+import io.clusterapi.local.install.Release;
+import io.clusterapi.local.install.ServerChecks;
+import io.clusterapi.local.install.SettingChecks;
+import io.clusterapi.local.install.StartMonitor;
+import io.clusterapi.local.install.Takeover;
+import io.clusterapi.local.settings.SettingCatalog;
+import io.clusterapi.local.settings.SettingType;
+import io.clusterapi.local.terminal.Terminal;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
+
+@Command(
+    name = "install",
+    description = "Installs this package as systemd services, or applies changed settings.",
+    footer = "Run it as root. The flags are saved in /etc/capi/capi.properties.",
+    mixinStandardHelpOptions = true)
+final class InstallCommand implements Callable<Integer> {
+  @ParentCommand private Capi capi;
+
+  @Option(
+      names = "--url",
+      paramLabel = "URL",
+      description =
+          "The address for other hosts, such as https://capi.example.com (capi.external-url).")
+  private String url;
+
+  @Option(
+      names = "--cloud",
+      paramLabel = "sim|real",
+      description =
+          "Simulated or real clouds (capi.local.cloud). Default: as before, at first sim.")
+  private CloudChoice cloud;
+
+  @Option(
+      names = "--infrastructure",
+      split = ",",
+      paramLabel = "PROVIDER",
+      description =
+          "The providers to add, or all (capi.local.providers). Default: as before, at first aws.")
+  private List<String> providers = List.of();
+
+  @Option(
+      names = "--set",
+      paramLabel = "KEY=VALUE",
+      description = "Any other setting, except a password. May be repeated.")
+  private Map<String, String> settings = new LinkedHashMap<>();
+
+  @Option(
+      names = "--from",
+      paramLabel = "DIRECTORY",
+      description =
+          "Take over the clusters and settings of a stopped capi up: its package, checkout or state directory.")
+  private Path from;
+
+  @Option(names = "--dry-run", description = "Run the checks and show the plan. Change nothing.")
+  private boolean dryRun;
+
+  /** The parts of an installation, in their order. */
+  static List<InstallStep> steps() {
+    List<InstallStep> steps = new ArrayList<>();
+    steps.add(new ServerChecks());
+    steps.add(new SettingChecks());
+    steps.add(new BackupSetup());
+    return steps;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    if (!ProgramFiles.isPackage(capi.project())) {
+      throw new Failure(
+          "A checkout cannot be installed.",
+          "Build a package with ./capi package, and run this command from it.");
+    }
+    Installation installation = capi.server();
+    installation.requireRoot();
+    Terminal terminal = capi.terminal();
+    try (StackRecords.Lock lock = dryRun ? () -> {} : installation.lock()) {
+      InstallPlan plan =
+          new InstallPlanner(installation, steps(), terminal::line)
+              .plan(
+                  release(installation),
+                  overrides(),
+                  Optional.ofNullable(from).map(path -> Takeover.find(installation, path)));
+      // Without a running database, capi run --prepare checks this.
+      if (installation.exists()
+          && new StackRecords(plan.options().state())
+              .running()
+              .keySet()
+              .containsAll(installation.systemd().components())) {
+        StoredCloudChoice.of(installation.options()).check(CloudChoice.of(plan.options()));
+      }
+      Installer installer = new Installer(installation, steps(), terminal::line);
+      terminal.line("The preflight checks passed.");
+      installer.describe(plan).forEach(line -> terminal.line("- " + line));
+      if (dryRun) {
+        terminal.line("This was a dry run. Nothing was changed.");
+        return 0;
+      }
+      installer.apply(plan);
+      finish(plan, terminal);
+      return 0;
+    }
+  }
+
+  /** Waits until the installation is healthy, and prints the next steps. */
+  static void finish(InstallPlan plan, Terminal terminal) {
+    List<String> troubles =
+        new StartMonitor(plan.installation(), terminal::line).awaitHealthy(plan.options());
+    if (!troubles.isEmpty()) {
+      throw new Failure(
+          "The installation runs, but is not healthy:\n" + String.join("\n", troubles),
+          "Fix the cause, and check with: sudo capi status");
+    }
+    CloudChoice clouds = CloudChoice.of(plan.options());
+    terminal.line("The installation is healthy. It uses %s clouds.".formatted(clouds.adjective()));
+    NextSteps.printForInstallation(terminal, plan.options());
+    terminal.line(
+        "Settings        Edit %s, then: sudo capi install".formatted(plan.layout().settings()));
+    steps().forEach(step -> step.nextSteps(plan).forEach(terminal::line));
+    terminal.line(
+        clouds == CloudChoice.sim
+            ? "A first cluster sudo capi quickstart"
+            : "Credentials     Edit %s, then: sudo capi install"
+                .formatted(plan.layout().environment()));
+  }
+
+  private Release release(Installation installation) {
+    Release release = Release.of(capi.project(), installation.layout());
+    Optional<String> other =
+        installation
+            .currentRelease()
+            .map(Release::name)
+            .filter(name -> !name.equals(release.name()));
+    if (installation.exists() && other.isPresent()) {
+      throw new Failure(
+          "The installation runs release %s, and this package is %s."
+              .formatted(other.get(), release.name()),
+          "To upgrade: sudo capi upgrade apply\nTo apply settings only: sudo %s install"
+              .formatted(installation.layout().current().resolve("capi")));
+    }
+    return release;
+  }
+
+  private Map<String, String> overrides() {
+    Map<String, String> all = new TreeMap<>();
+    if (url != null) {
+      all.put("capi.external-url", url);
+    }
+    if (cloud != null) {
+      all.put(InstallPlanner.CLOUD, cloud.name());
+    }
+    if (!providers.isEmpty()) {
+      all.put(InstallPlanner.PROVIDERS, String.join(",", UpCommand.expand(providers)));
+    }
+    settings.forEach(
+        (key, value) -> {
+          if (SettingCatalog.is(key, SettingType.Kind.SECRET)) {
+            throw new Failure(
+                "--set: %s is a secret, and other users can read a command line.".formatted(key),
+                "Write it into /etc/capi/capi.properties.");
+          }
+          if (all.put(key, value) != null) {
+            throw new Failure("--set and another flag both set %s.".formatted(key), "Remove one.");
+          }
+        });
+    return all;
+  }
+}

@@ -1,0 +1,109 @@
+package io.clusterapi.local.command;
+
+import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.embedded.ChildSettings;
+import io.clusterapi.embedded.ProcessIdentity;
+import io.clusterapi.embedded.ProcessRecord;
+import io.clusterapi.local.Component;
+import io.clusterapi.local.ManagementPki;
+import io.clusterapi.local.Options;
+import io.clusterapi.local.ProcessDescriptions;
+import io.clusterapi.local.StackRecords;
+import io.clusterapi.local.StateFolder;
+import io.clusterapi.local.install.ExecScript;
+import io.clusterapi.local.install.InstallLayout;
+import io.clusterapi.local.install.Installation;
+import io.clusterapi.local.install.Systemd;
+import io.clusterapi.local.settings.SettingsFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+
+@Command(
+    name = "run",
+    description = "Becomes one process of the installation. The systemd units call it.",
+    mixinStandardHelpOptions = true)
+final class RunCommand implements Callable<Integer> {
+  @ParentCommand private Capi capi;
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "COMPONENT",
+      description = "For example machine-svc, gateway, kafka.")
+  private String name = "";
+
+  @Option(
+      names = "--prepare",
+      description = "Only create missing keys and certificates. capi install calls this.")
+  private boolean prepare;
+
+  @Override
+  public Integer call() throws IOException {
+    Installation installation = capi.server();
+    // The start script names its own process, which the component replaces.
+    Optional<ProcessIdentity> script =
+        Optional.ofNullable(Long.getLong("capi.script-pid"))
+            .flatMap(ProcessHandle::of)
+            .flatMap(ProcessIdentity::of);
+    if (script.isEmpty() || !installation.host().user().equals(InstallLayout.USER)) {
+      throw new Failure(
+          "Only an installation's units run this command, as the user capi.",
+          "Start them: sudo systemctl start capi.target");
+    }
+    Options options = installation.options();
+    if (prepare) {
+      prepareState(options);
+      return 0;
+    }
+    Component component =
+        Component.named(name)
+            .filter(options.components()::contains)
+            .orElseThrow(
+                () ->
+                    new Failure(
+                        "The installation has no component '%s'.".formatted(name),
+                        "Choose from " + options.components() + "."));
+    if (new StackRecords(options.state()).running().containsKey(component)) {
+      throw new Failure(
+          name + " is already running.",
+          "Stop it first: sudo systemctl stop " + Systemd.unit(component));
+    }
+    // After an interrupted change of clouds, no provider may act on the other clouds' clusters.
+    if (!SettingsFile.read(options.state().cloudChoice())
+        .text()
+        .strip()
+        .equals(CloudChoice.of(options).name())) {
+      throw new Failure(
+          "%s is not prepared for %s clouds."
+              .formatted(options.state().root(), CloudChoice.of(options).adjective()),
+          "Check that its disk is mounted, and run: sudo capi install");
+    }
+    installation
+        .findUnappliedChange()
+        .ifPresent(change -> System.err.println("warning: " + change));
+    ChildSettings process = new ProcessDescriptions(options).prepare(component);
+    new ProcessRecord(process.name(), script.get(), process.port()).write(process.recordFile());
+    capi.terminal().line(ExecScript.render(process));
+    return 0;
+  }
+
+  private static void prepareState(Options options) throws IOException {
+    StateFolder state = options.state();
+    Set<Component> running = new StackRecords(state).running().keySet();
+    for (Component component : Component.values()) {
+      if (!running.contains(component)) {
+        Files.deleteIfExists(state.record(component));
+      }
+    }
+    InstallCommand.steps().forEach(step -> step.prepareState(options));
+    new ManagementPki(state).ensure(options.ports().get(Component.GATEWAY), Instant.now());
+    StoredCloudChoice.of(options).forRestart(CloudChoice.of(options));
+  }
+}

@@ -1,0 +1,193 @@
+package io.clusterapi.local.install;
+
+import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.embedded.Ports;
+import io.clusterapi.embedded.StartException;
+import io.clusterapi.local.LocalSettings;
+import io.clusterapi.local.terminal.ShellWord;
+import io.clusterapi.schemas.WrongSetting;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Collects the findings of all checks, so that one run names every problem. */
+public final class Preflight {
+  /** The units' sandbox hides these. */
+  private static final List<String> HIDDEN = List.of("home", "root", "run/user", "tmp", "var/tmp");
+
+  private final Installation installation;
+  private final Set<String> problems = new LinkedHashSet<>();
+  private final Set<String> warnings = new LinkedHashSet<>();
+  private final Map<Integer, String> ports = new HashMap<>();
+
+  public Preflight(Installation installation) {
+    this.installation = installation;
+  }
+
+  /** Stops the installation. The text names the setting or file, the finding, and the fix. */
+  public void problem(String text) {
+    problems.add(text);
+  }
+
+  public void warning(String text) {
+    warnings.add(text);
+  }
+
+  public List<String> problems() {
+    return List.copyOf(problems);
+  }
+
+  public List<String> warnings() {
+    return List.copyOf(warnings);
+  }
+
+  /** Runs a check that reports by an exception. */
+  public void attempt(Runnable check) {
+    try {
+      check.run();
+    } catch (Failure e) {
+      problem(e.text().replace('\n', ' '));
+    } catch (WrongSetting | LocalSettings.InvalidSetting | StartException e) {
+      problem(e.getMessage());
+    }
+  }
+
+  /** Requires that no other program and no other setting has the port, on any address. */
+  public void requirePort(int port, String server, String setting) {
+    String other = ports.putIfAbsent(port, setting);
+    if (other != null) {
+      if (!other.equals(setting)) {
+        problem("%s and %s both name port %d. Change one.".formatted(other, setting, port));
+      }
+      return;
+    }
+    Optional<ProcessHandle> holder = Ports.holder(port);
+    boolean ours =
+        installation.exists()
+            && holder
+                .flatMap(process -> process.info().user())
+                .equals(Optional.of(InstallLayout.USER));
+    if (!ours && (holder.isPresent() || !Ports.isFree(port))) {
+      problem(
+          "Port %d, which %s needs, is taken by %s. Stop that program, or change %s."
+              .formatted(
+                  port,
+                  server,
+                  holder
+                      .map(
+                          process ->
+                              "process %d (%s)"
+                                  .formatted(
+                                      process.pid(), process.info().command().orElse("unknown")))
+                      .orElse("another program"),
+                  setting));
+    }
+  }
+
+  /** Requires that the services can read the file. */
+  public void requireReadable(String setting, Path file) {
+    if (!requireVisible(setting, file)) {
+      return;
+    }
+    Path configuration = installation.layout().configuration();
+    if (!Files.exists(file)) {
+      problem(
+          "%s names %s, which does not exist. Create it, or correct the path."
+              .formatted(setting, file));
+    } else if (!SystemFiles.resolve(file).startsWith(SystemFiles.resolve(configuration))
+        && !permits(file, "-r", PosixFilePermission.OTHERS_READ)) {
+      problem(
+          "%s names %s, which the user capi cannot read. Permit that, or use a copy in %s."
+              .formatted(setting, file, configuration));
+    }
+  }
+
+  /** Requires that the services can write there. A missing or empty directory is given to them. */
+  void requireWritable(String setting, Path directory) {
+    if (!requireVisible(setting, directory)) {
+      return;
+    }
+    Path parent =
+        directory.getParent() == null
+            ? directory
+            : ServerChecks.existingParent(directory.getParent());
+    if (Files.isRegularFile(directory)) {
+      problem("%s names %s, which is a file. Name a directory.".formatted(setting, directory));
+    } else if (!permits(parent, "-x", PosixFilePermission.OTHERS_EXECUTE)) {
+      problem(
+          "%s names %s, but the user capi cannot enter %s. Permit that, or choose another directory."
+              .formatted(setting, directory, parent));
+    } else if (!isUnused(directory)
+        && !permits(directory, "-w", PosixFilePermission.OTHERS_WRITE)) {
+      problem(
+          "%s names %s, where the user capi cannot write. Choose a new directory, or run: %schown -R capi: %s"
+              .formatted(
+                  setting,
+                  directory,
+                  ServiceUser.exists(installation.host())
+                      ? ""
+                      : String.join(" ", ServiceUser.creation(installation)) + " && ",
+                  ShellWord.of(directory)));
+    }
+  }
+
+  static boolean isUnused(Path directory) {
+    return SystemFiles.list(directory).stream().allMatch(entry -> entry.endsWith("lost+found"));
+  }
+
+  private boolean requireVisible(String setting, Path path) {
+    if (!path.isAbsolute()) {
+      // The value may be a secret in the wrong place.
+      problem(setting + " does not begin with a slash. Set it to an absolute path.");
+      return false;
+    }
+    Optional<Path> hidden =
+        HIDDEN.stream()
+            .map(installation.layout().root()::resolve)
+            .filter(each -> path.startsWith(each) || SystemFiles.resolve(path).startsWith(each))
+            .findFirst();
+    hidden.ifPresent(
+        parent ->
+            problem(
+                "%s names %s, but the services cannot see %s. Move it elsewhere, such as to /etc/capi or /srv."
+                    .formatted(setting, path, parent)));
+    return hidden.isEmpty();
+  }
+
+  /** Before the service user exists, only the permissions of all users can apply to it. */
+  private boolean permits(Path path, String test, PosixFilePermission ofOthers) {
+    Host host = installation.host();
+    if (ServiceUser.exists(host)) {
+      return host.run("runuser", "-u", InstallLayout.USER, "--", "test", test, path.toString())
+          .succeeded();
+    }
+    try {
+      for (Path form : List.of(path, path.toRealPath())) {
+        for (Path parent = form.getParent(); parent != null; parent = parent.getParent()) {
+          if (!Files.getPosixFilePermissions(parent).contains(PosixFilePermission.OTHERS_EXECUTE)) {
+            return false;
+          }
+        }
+      }
+      return Files.getPosixFilePermissions(path).contains(ofOthers);
+    } catch (IOException e) {
+      throw SystemFiles.failure("read", path, e);
+    }
+  }
+
+  /** Throws a failure with all problems, if there is one. */
+  public void requirePassed() {
+    if (!problems.isEmpty()) {
+      throw new Failure(
+          "The preflight checks failed:\n- " + String.join("\n- ", problems),
+          "Nothing was changed.");
+    }
+  }
+}
