@@ -59,6 +59,7 @@ final class LeaderForwarding {
   private final Supplier<Uni<Optional<String>>> leaderAddress;
   private final OpenWatches watches;
   private final HttpClient client;
+  private final LeaderConnections connections;
   private final Handler<HttpServerRequest> own;
   private final Duration patience;
   private final Duration answerWithin;
@@ -81,6 +82,7 @@ final class LeaderForwarding {
     this.leaderAddress = leaderAddress;
     this.watches = watches;
     this.client = client;
+    this.connections = new LeaderConnections(vertx, leadership, leaderAddress);
     this.own = own;
     this.patience = patience;
     this.answerWithin = answerWithin;
@@ -136,7 +138,9 @@ final class LeaderForwarding {
             .setIdleTimeout(answerWithin.toMillis())
             .putHeader(FORWARDED, "1");
     copy(request.headers(), options.getHeaders());
-    return client.request(options);
+    return client
+        .request(options)
+        .onSuccess(upstream -> connections.track(upstream.connection(), leader));
   }
 
   private void send(HttpServerRequest request, HttpClientRequest upstream) {

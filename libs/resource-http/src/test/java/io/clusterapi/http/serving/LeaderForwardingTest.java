@@ -5,6 +5,7 @@ import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterapi.http.OpenWatches;
 import io.clusterapi.http.WholeAnswer;
@@ -16,6 +17,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpClosedException;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.RequestOptions;
@@ -163,6 +165,28 @@ class LeaderForwardingTest {
 
     assertThat(answer.code()).isEqualTo(503);
     assertThat(answer.body().toString()).contains("the leader of this service does not answer");
+  }
+
+  @Test
+  void aWriteToALostLeaderEndsWhenThisProcessTakesOver() throws Exception {
+    answerWithin = Duration.ofHours(1);
+    process.leader = serve(request -> process.serving = true);
+
+    assertThat(ask(HttpMethod.POST, "/apis/x", Buffer.buffer("{}")).code()).isEqualTo(504);
+  }
+
+  @Test
+  void aWatchAtALostLeaderEndsWhenAnotherProcessTakesOver() throws Exception {
+    String successor = serve(request -> {});
+    process.leader =
+        serve(
+            request -> {
+              request.response().setChunked(true).write("event\n");
+              process.leader = successor;
+            });
+
+    assertThatThrownBy(() -> ask(HttpMethod.GET, "/apis/x?watch=true", null))
+        .hasCauseInstanceOf(HttpClosedException.class);
   }
 
   @Test
