@@ -1,5 +1,6 @@
 package io.clusterapi.controlplane.operation.certificates;
 
+import io.clusterapi.certificates.InternalCertificates;
 import io.clusterapi.certificates.ManagementCertificates;
 import io.clusterapi.failure.HealthIndicator;
 import io.clusterapi.failure.PlainWords;
@@ -50,6 +51,7 @@ class ManagementCertificateRenewer implements HealthIndicator {
     try {
       new ManagementCertificates(directory)
           .renew(directory.resolveSibling("admin.kubeconfig"), now);
+      InternalCertificates.in(directory).renew(now);
       checked = now;
       trouble = null;
     } catch (IOException | RuntimeException e) {
