@@ -21,6 +21,7 @@
     <module>libs/provider-catalog</module>
     <module>libs/topology</module>
     <module>deploy/embedded</module>
+    <module>libs/postgres-client</module>
     <module>libs/control-loop</module>
     <module>libs/resource-http</module>
     <module>libs/workload-client</module>
@@ -230,6 +231,7 @@
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-resource-http</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-mirror</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-host-client</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.clusterapi</groupId><artifactId>capi-postgres-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-workload-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-provider-kit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-provider-kit</artifactId><version>${project.version}</version><type>test-jar</type></dependency>

@@ -16,7 +16,7 @@
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.github.freva</groupId><artifactId>ascii-table</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
-    <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-postgres-client</artifactId></dependency>
     <!-- Images (./capi images). Quarkus' own Jib extension writes to a registry or a container engine only, not to files. -->
     <dependency><groupId>com.google.cloud.tools</groupId><artifactId>jib-core</artifactId></dependency>
     <!-- Debian packages (./capi package). The exclusions are for jdeb's use as a plugin. -->

@@ -7,6 +7,7 @@
   <dependencies>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-certificates</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-schemas</artifactId></dependency>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-postgres-client</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-planning</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-provider-catalog</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-resource-model</artifactId></dependency>

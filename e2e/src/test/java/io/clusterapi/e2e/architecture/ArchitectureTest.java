@@ -52,6 +52,7 @@ class ArchitectureTest {
           "schemas",
           "libs/mirror",
           "libs/planning",
+          "libs/postgres-client",
           "libs/resource-model",
           "libs/topology",
           "libs/workload-client",

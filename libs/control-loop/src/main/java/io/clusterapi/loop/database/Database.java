@@ -1,32 +1,30 @@
 package io.clusterapi.loop.database;
 
 import io.clusterapi.failure.ServerWait;
+import io.clusterapi.postgres.DatabaseRefusal;
+import io.clusterapi.postgres.DatabaseSettings;
+import io.clusterapi.postgres.JdbcConnector;
 import io.clusterapi.schemas.WrongSetting;
 import io.quarkus.runtime.configuration.ConfigurationException;
+import io.quarkus.runtime.configuration.DurationConverter;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.eclipse.microprofile.config.Config;
 import org.jboss.logging.Logger;
-import org.postgresql.PGConnection;
-import org.postgresql.ds.PGSimpleDataSource;
 
 /** The service's database as {@code capi.postgres.*} describes it. */
 @ApplicationScoped
 public class Database {
   private static final Logger LOG = Logger.getLogger(Database.class);
+  private static final String PREFIX = "capi.postgres.";
 
   /** A statement that fails on a server that takes no writes. */
   public static final String REQUIRE_PRIMARY = DatabaseSettings.REQUIRE_PRIMARY;
-
-  private static final int ROUNDS = 5;
 
   private final DatabaseSettings settings;
   private final PoolConnections poolConnections;
@@ -51,7 +49,10 @@ public class Database {
    */
   public Database(Function<String, Optional<String>> settings) {
     try {
-      this.settings = DatabaseSettings.of(settings);
+      Function<String, Optional<String>> set =
+          key -> settings.apply(key).map(String::strip).filter(value -> !value.isEmpty());
+      Duration timeout = callTimeout(set.apply(PREFIX + "call-timeout").orElse("10S"));
+      this.settings = DatabaseSettings.of(set, timeout);
     } catch (WrongSetting e) {
       throw new ConfigurationException(e.getMessage());
     }
@@ -78,7 +79,7 @@ public class Database {
 
   /** The statements a session has to begin with. */
   public String preparation() {
-    return settings.preparation();
+    return settings.preparation() + "; " + BuildMarks.mark(settings.schema());
   }
 
   /** Connections by JDBC, whose calls have the usual deadline. */
@@ -88,25 +89,7 @@ public class Database {
 
   /** Connections by JDBC, whose calls fail after this time without an answer. */
   public DataSource jdbc(Duration callTimeout) {
-    PGSimpleDataSource source = new PGSimpleDataSource();
-    source.setConnectTimeout((int) DatabaseSettings.CONNECT_TIMEOUT.toSeconds());
-    source.setSocketTimeout((int) callTimeout.toSeconds());
-    source.setTcpKeepAlive(true);
-    source.setServerNames(new String[] {settings.address().host()});
-    source.setPortNumbers(new int[] {settings.address().port()});
-    source.setDatabaseName(settings.address().database());
-    source.setUser(settings.username());
-    source.setPassword(settings.password().get());
-    source.setSslMode(settings.mode().text());
-    source.setSslfactory(JdbcTls.class.getName());
-    if (settings.ca() != null) {
-      source.setSslRootCert(settings.ca().toString());
-    }
-    if (settings.certificate() != null) {
-      source.setSslCert(settings.certificate().toString());
-      source.setSslKey(settings.key().toString());
-    }
-    return source;
+    return new JdbcConnector(settings).source(callTimeout);
   }
 
   /**
@@ -116,14 +99,13 @@ public class Database {
    * @throws Away when it may work later
    */
   public void check() {
-    try (Connection first = jdbc().getConnection();
-        Statement statement = first.createStatement()) {
-      statement.execute(settings.preparation());
-      if (first.unwrap(PGConnection.class).getBackendPID() != server(first)) {
-        requireOwnSession(first);
-      }
+    try {
+      new JdbcConnector(settings).check();
     } catch (SQLException e) {
-      throw DatabaseRefusal.explain(e, settings);
+      String message = DatabaseRefusal.describe(e, settings);
+      throw DatabaseRefusal.isOutage(e, settings)
+          ? new Away(message, e)
+          : new WrongSetting(message, e);
     }
   }
 
@@ -153,28 +135,18 @@ public class Database {
     }
   }
 
-  /**
-   * A pooler that gives each transaction to any server process would mix the sessions of several
-   * services, and with them their tables. It gives two open connections the same one.
-   */
-  private void requireOwnSession(Connection first) throws SQLException {
-    try (Connection second = jdbc().getConnection()) {
-      int own = server(first);
-      for (int round = 0; round < ROUNDS; round++) {
-        if (server(second) == own || server(first) != own) {
-          throw new WrongSetting(
-              "capi.postgres.url leads to a connection pooler that shares sessions between clients. Set pool_mode=session for this database (PgBouncer), or use the address of PostgreSQL itself.");
-        }
-      }
+  private static Duration callTimeout(String text) {
+    Duration timeout;
+    try {
+      timeout = DurationConverter.parseDuration(text);
+    } catch (IllegalArgumentException e) {
+      timeout = Duration.ZERO;
     }
-  }
-
-  /** The number of the server process that answers. */
-  private static int server(Connection connection) throws SQLException {
-    try (Statement statement = connection.createStatement();
-        ResultSet row = statement.executeQuery("select pg_backend_pid()")) {
-      row.next();
-      return row.getInt(1);
+    if (timeout.toSeconds() < 1 || timeout.toHours() > 0) {
+      throw new WrongSetting(
+          "capi.postgres.call-timeout is %s; it has to be from 1S to 59M, such as 10S."
+              .formatted(text));
     }
+    return timeout;
   }
 }

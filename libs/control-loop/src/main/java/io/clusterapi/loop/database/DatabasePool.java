@@ -1,5 +1,7 @@
 package io.clusterapi.loop.database;
 
+import io.clusterapi.postgres.DatabaseSettings;
+import io.clusterapi.postgres.TlsMode;
 import io.clusterapi.schemas.kafka.PemKey;
 import io.quarkus.reactive.pg.client.PgPoolCreator;
 import io.vertx.core.Context;
@@ -42,11 +44,13 @@ class DatabasePool implements PgPoolCreator {
   private static final int CONNECT_MILLIS = (int) DatabaseSettings.CONNECT_TIMEOUT.toMillis();
 
   private final DatabaseSettings settings;
+  private final String preparation;
   private final PoolConnections watched;
   private ConnectionFactory connections;
 
   DatabasePool(Database database) {
     this.settings = database.settings();
+    this.preparation = database.preparation();
     this.watched = database.poolConnections();
   }
 
@@ -80,7 +84,7 @@ class DatabasePool implements PgPoolCreator {
   private Future<SqlConnection> prepare(SqlConnection connection) {
     watched.watch(connection);
     return connection
-        .query(settings.preparation())
+        .query(preparation)
         .execute()
         .map(connection)
         .onFailure(failure -> connection.close());

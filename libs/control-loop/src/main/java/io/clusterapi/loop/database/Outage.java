@@ -1,5 +1,6 @@
 package io.clusterapi.loop.database;
 
+import io.clusterapi.postgres.SqlStates;
 import io.vertx.core.VertxException;
 import io.vertx.core.impl.NoStackTraceThrowable;
 import io.vertx.pgclient.PgException;
@@ -7,20 +8,10 @@ import io.vertx.sqlclient.ClosedConnectionException;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.Locale;
-import java.util.Set;
 import java.util.concurrent.TimeoutException;
 
 /** Tells the failures that end when the database is back from those that a retry cannot mend. */
 public final class Outage {
-  /** The server takes no writes: it is a standby, or was made read-only. */
-  static final String READ_ONLY = "25006";
-
-  /** The server's disk is full. */
-  private static final String DISK_FULL = "53100";
-
-  private static final String TOO_MANY_CONNECTIONS = "53300";
-  private static final String LOCK_TIMEOUT = "55P03";
-
   private Outage() {}
 
   /**
@@ -33,20 +24,12 @@ public final class Outage {
           || cause instanceof TimeoutException
           || cause instanceof ClosedConnectionException
           || driverHadNoConnection(cause)
-          || (cause instanceof PgException answer && isState(answer.getSqlState()))
-          || (cause instanceof SQLException answer && isState(answer.getSQLState()))) {
+          || (cause instanceof PgException answer && SqlStates.isOutage(answer.getSqlState()))
+          || (cause instanceof SQLException answer && SqlStates.isOutage(answer.getSQLState()))) {
         return true;
       }
     }
     return false;
-  }
-
-  /** Class 08 is a failed connection, and 57P a server that starts or stops. */
-  static boolean isState(String state) {
-    return state != null
-        && (state.startsWith("08")
-            || state.startsWith("57P")
-            || Set.of(READ_ONLY, DISK_FULL, TOO_MANY_CONNECTIONS, LOCK_TIMEOUT).contains(state));
   }
 
   /**

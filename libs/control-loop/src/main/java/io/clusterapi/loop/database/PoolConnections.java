@@ -1,5 +1,7 @@
 package io.clusterapi.loop.database;
 
+import io.clusterapi.postgres.DatabaseSettings;
+import io.clusterapi.postgres.SqlStates;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -93,7 +95,7 @@ final class PoolConnections {
         waiting = Math.max(0, waiting - 1);
         readOnly =
             response.toAsyncResult().cause() instanceof PgException refusal
-                && Outage.READ_ONLY.equals(refusal.getSqlState());
+                && SqlStates.READ_ONLY.equals(refusal.getSqlState());
       }
       context.fireChannelRead(message);
       if (readOnly) {

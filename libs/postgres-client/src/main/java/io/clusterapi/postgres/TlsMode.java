@@ -1,4 +1,4 @@
-package io.clusterapi.loop.database;
+package io.clusterapi.postgres;
 
 import io.clusterapi.schemas.WrongSetting;
 import java.util.Arrays;
@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** How a connection to the database is protected, by PostgreSQL's own names. */
-enum TlsMode {
+public enum TlsMode {
   /** Never encrypted. */
   DISABLE,
   /** Encrypted where the server can. */
@@ -18,7 +18,7 @@ enum TlsMode {
   /** And it is that of the host in the address. */
   VERIFY_FULL;
 
-  static TlsMode of(String name, String setting) {
+  public static TlsMode of(String name, String setting) {
     return Arrays.stream(values())
         .filter(mode -> mode.text().equals(name.toLowerCase(Locale.ROOT)))
         .findFirst()
@@ -34,11 +34,11 @@ enum TlsMode {
                                 .collect(Collectors.joining(", ")))));
   }
 
-  String text() {
+  public String text() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  boolean verifies() {
+  public boolean verifies() {
     return this == VERIFY_CA || this == VERIFY_FULL;
   }
 }

@@ -1,26 +1,28 @@
-package io.clusterapi.loop.database;
+package io.clusterapi.postgres;
 
-import io.clusterapi.schemas.WrongSetting;
 import java.net.UnknownHostException;
 import java.sql.SQLException;
 
 /** Explains a failed connection: by the setting that causes it, or as an outage. */
-final class DatabaseRefusal {
+public final class DatabaseRefusal {
   private DatabaseRefusal() {}
 
-  /** Returns a {@link Database.Away} when waiting may help, and else a {@link WrongSetting}. */
-  static RuntimeException explain(SQLException failure, DatabaseSettings settings) {
+  /** Whether waiting may help. */
+  public static boolean isOutage(SQLException failure, DatabaseSettings settings) {
+    return wrongSetting(failure, settings) == null;
+  }
+
+  /** A message that names the server, and the setting if one is wrong. */
+  public static String describe(SQLException failure, DatabaseSettings settings) {
     String sentence = wrongSetting(failure, settings);
     String server = "PostgreSQL at %s: ".formatted(settings.address());
     if (sentence != null) {
-      return new WrongSetting(server + sentence, failure);
+      return server + sentence;
     }
-    return new Database.Away(
-        server
-            + (String.valueOf(failure.getSQLState()).startsWith("08")
-                ? "it does not answer (%s)".formatted(innermost(failure))
-                : innermost(failure).lines().findFirst().orElse("").replaceFirst("^[A-Z]+: ", "")),
-        failure);
+    return server
+        + (String.valueOf(failure.getSQLState()).startsWith("08")
+            ? "it does not answer (%s)".formatted(innermost(failure))
+            : innermost(failure).lines().findFirst().orElse("").replaceFirst("^[A-Z]+: ", ""));
   }
 
   /**
@@ -68,7 +70,7 @@ final class DatabaseRefusal {
           said.contains("authentication") || said.contains("no such")
               ? said + " (capi.postgres.*)"
               : null;
-      default -> Outage.isState(state) ? null : said + " (capi.postgres.*)";
+      default -> SqlStates.isOutage(state) ? null : said + " (capi.postgres.*)";
     };
   }
 

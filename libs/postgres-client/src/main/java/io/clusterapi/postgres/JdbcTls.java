@@ -1,4 +1,4 @@
-package io.clusterapi.loop.database;
+package io.clusterapi.postgres;
 
 import io.clusterapi.certificates.Tls;
 import io.clusterapi.schemas.kafka.PemFiles;

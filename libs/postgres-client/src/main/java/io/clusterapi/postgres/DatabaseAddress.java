@@ -1,4 +1,4 @@
-package io.clusterapi.loop.database;
+package io.clusterapi.postgres;
 
 import io.clusterapi.schemas.WrongSetting;
 import java.net.URLDecoder;
@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  *
  * @param parameters everything after the question mark, decoded
  */
-record DatabaseAddress(
+public record DatabaseAddress(
     String host,
     int port,
     String database,
@@ -28,7 +28,7 @@ record DatabaseAddress(
               + "(\\[[0-9a-fA-F:.]+]|[^:/?,\\[\\]]+)(?::(\\d{1,5}))?/([^/?]+)(?:\\?(.*))?");
 
   /** Never shows the text itself: there may be a password in it. */
-  static DatabaseAddress parse(String url) {
+  public static DatabaseAddress parse(String url) {
     Matcher parts = URL.matcher(url.strip());
     if (!parts.matches()) {
       throw new WrongSetting(

@@ -1,8 +1,7 @@
-package io.clusterapi.loop.database;
+package io.clusterapi.postgres;
 
 import io.clusterapi.failure.PlainWords;
 import io.clusterapi.schemas.WrongSetting;
-import io.quarkus.runtime.configuration.DurationConverter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +25,7 @@ import java.util.function.Supplier;
  * @param callTimeout how long a call may go without an answer
  * @param session other parameters of the URL: what the server is told about each session
  */
-record DatabaseSettings(
+public record DatabaseSettings(
     DatabaseAddress address,
     String username,
     Supplier<String> password,
@@ -40,29 +39,30 @@ record DatabaseSettings(
   private static final String PREFIX = "capi.postgres.";
 
   /** A server that is there accepts a connection at once. A new attempt may find another server. */
-  static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
+  public static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
   /** Seconds of silence before the first TCP keepalive. */
-  static final int KEEPALIVE_AFTER = 10;
+  public static final int KEEPALIVE_AFTER = 10;
 
   /** Seconds between keepalives. */
-  static final int KEEPALIVE_EVERY = 2;
+  public static final int KEEPALIVE_EVERY = 2;
 
   /** Unanswered keepalives that end a connection. */
-  static final int KEEPALIVES = 3;
+  public static final int KEEPALIVES = 3;
 
   /** Fails on a server that takes no writes. A standby grants advisory locks of its own. */
-  static final String REQUIRE_PRIMARY =
+  public static final String REQUIRE_PRIMARY =
       "do $$ begin if current_setting('transaction_read_only')::boolean then raise exception"
           + " 'it is a standby or read-only' using errcode = '"
-          + Outage.READ_ONLY
+          + SqlStates.READ_ONLY
           + "'; end if; end $$";
 
   /**
    * @param settings the value of a key, empty when it is not set
    * @throws WrongSetting when a setting cannot work
    */
-  static DatabaseSettings of(Function<String, Optional<String>> settings) {
+  public static DatabaseSettings of(
+      Function<String, Optional<String>> settings, Duration callTimeout) {
     Function<String, Optional<String>> set =
         key -> settings.apply(key).map(String::strip).filter(value -> !value.isEmpty());
     DatabaseAddress address = DatabaseAddress.parse(set.apply(PREFIX + "url").orElse(""));
@@ -106,23 +106,8 @@ record DatabaseSettings(
         certificate,
         key,
         set.apply(PREFIX + "schema").orElse("public"),
-        callTimeout(set.apply(PREFIX + "call-timeout").orElse("10S")),
+        callTimeout,
         Map.copyOf(parameters));
-  }
-
-  private static Duration callTimeout(String text) {
-    Duration timeout;
-    try {
-      timeout = DurationConverter.parseDuration(text);
-    } catch (IllegalArgumentException e) {
-      timeout = Duration.ZERO;
-    }
-    if (timeout.toSeconds() < 1 || timeout.toHours() > 0) {
-      throw new WrongSetting(
-          "capi.postgres.call-timeout is %s; it has to be from 1S to 59M, such as 10S."
-              .formatted(text));
-    }
-    return timeout;
   }
 
   private static Supplier<String> password(
@@ -157,7 +142,7 @@ record DatabaseSettings(
   }
 
   /** The statements that begin a session. Not start-up parameters: PgBouncer refuses those. */
-  String preparation() {
+  public String preparation() {
     StringBuilder sql = new StringBuilder("set search_path to " + identifier(schema));
     // The server must not keep the locks of a process that is gone, or queue statements for it.
     Map<String, String> all = new LinkedHashMap<>();
@@ -174,7 +159,7 @@ record DatabaseSettings(
                 .append(" to '")
                 .append(value.replace("'", "''"))
                 .append('\''));
-    return sql + "; " + REQUIRE_PRIMARY + "; " + BuildMarks.mark(schema);
+    return sql + "; " + REQUIRE_PRIMARY;
   }
 
   private static String identifier(String name) {
