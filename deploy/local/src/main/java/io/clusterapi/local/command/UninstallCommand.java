@@ -66,7 +66,7 @@ final class UninstallCommand implements Callable<Integer> {
           options.isOnlySimulated()
               ? List.of()
               : ApiClient.of(options.state().adminKubeconfig())
-                  .names("cluster.x-k8s.io/v1beta2", "Cluster", null);
+                  .names("cluster.x-k8s.io/v1beta2", "Cluster", "");
     } catch (Failure unknown) {
       throw new Failure(
           "Cannot tell whether the installation has real clusters: " + unknown.getMessage(),
