@@ -57,12 +57,16 @@ public record Kubeconfig(
     return "Kubeconfig[" + file + ", context " + context + ", server " + server + "]";
   }
 
+  /** The administrator's kubeconfig of {@code capi install}. Only root and the services read it. */
+  public static final Path INSTALLED = Path.of("/var/lib/capi/admin.kubeconfig");
+
   /** An entry of a kubeconfig with its file, since paths in it are relative to that file. */
   private record Part(JsonNode value, Path file) {}
 
   /**
    * The kubeconfig files to use: the named one, else the existing ones of {@code $KUBECONFIG},
-   * {@code ~/.kube/config} or the local stack's {@code .local/admin.kubeconfig}.
+   * {@code ~/.kube/config}, the local stack's {@code .local/admin.kubeconfig}, or {@link
+   * #INSTALLED}.
    */
   public static List<Path> find(
       Optional<Path> asked, Map<String, String> environment, Path workingDirectory) {
@@ -91,6 +95,9 @@ public record Kubeconfig(
     Path local = workingDirectory.resolve(".local").resolve("admin.kubeconfig");
     if (Files.isRegularFile(local)) {
       return List.of(local);
+    }
+    if (Files.isReadable(INSTALLED)) {
+      return List.of(INSTALLED);
     }
     throw new Failure(
         "There is no kubeconfig that says where the management API is.",

@@ -45,6 +45,7 @@ public final class SupportBundle {
         operations.yaml    acts on the outside that have begun and not ended
         warnings.txt       Events of the type Warning
         pods.txt, logs/    in a bundle of the whole plane on Kubernetes: its Pods, and the services' logs
+        units.txt, logs/   the same on the server of an installation: its systemd units, and those logs
         clusters/          for each cluster: describe.txt, objects.yaml and its history
       The bundle hides secrets, and free text in specs. It shows names, IDs and addresses."""
           .lines()
@@ -133,6 +134,9 @@ public final class SupportBundle {
   }
 
   private void gather(BundleArchive archive, Supplier<Failure> noCluster) {
+    if (scope.equals(Scope.PLANE)) {
+      new JournalFiles(gaps, archive).gather(api.server());
+    }
     String version;
     try {
       version = api.serverVersion();
