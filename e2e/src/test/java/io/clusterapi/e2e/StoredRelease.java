@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 
 /** The releases whose stored data every build must open. Each store has a README. */
-enum StoredRelease {
+public enum StoredRelease {
   V0_1("68afe62", "2026-12-21T15:12:00Z", 103, 4, 11),
   V0_2("e64ac5d", "2026-12-25T22:52:00Z", 132, 5, 13),
   V0_3("091a5b9", "2026-12-27T00:13:00Z", 146, 6, 16),
@@ -16,7 +16,7 @@ enum StoredRelease {
   static final StoredRelease NEWEST = V0_6;
 
   private final String commit;
-  final Instant storedAt;
+  public final Instant storedAt;
   final int objects;
   final int clusters;
   final int machines;
@@ -29,7 +29,7 @@ enum StoredRelease {
     this.machines = machines;
   }
 
-  Path directory() {
+  public Path directory() {
     return Settings.root()
         .resolve(System.getProperty("capi.e2e.released", "../shared/released"))
         .resolve(commit);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.e2e.documents.SettingsInCode.Use;
 import io.clusterapi.e2e.documents.SettingsPage.Setting;
+import io.clusterapi.local.settings.SettingCatalog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,6 +51,23 @@ class ReferenceTest {
       assertThat(files.map(file -> file.getFileName().toString()))
           .isSubsetOf("kinds.md", "clusterctl.md", "settings.md", "reasons.md");
     }
+  }
+
+  @Test
+  void everySettingHasATypeThatAcceptsItsDefault() {
+    assertThat(page.settings())
+        .allSatisfy(
+            setting ->
+                assertThat(SettingCatalog.typeOf(setting.key().replaceAll("<[a-z]+>", "gateway")))
+                    .as("the line of %s in the launcher's types.properties", setting.key())
+                    .isPresent());
+    assertThat(page.uses())
+        .allSatisfy(
+            use ->
+                assertThat(
+                        use.standard()
+                            .flatMap(value -> SettingCatalog.findProblem(use.key(), value)))
+                    .isEmpty());
   }
 
   @Test

@@ -77,6 +77,11 @@ final class StoredCloudChoice {
   }
 
   private CloudChoice choose(CloudChoice asked, CloudChoice implied) throws IOException {
+    if (Files.isRegularFile(file().getParent())) {
+      throw Text.failure(
+          "The state directory %s was taken over by capi install.".formatted(state.root()),
+          "Use the installation: sudo capi status");
+    }
     Optional<CloudChoice> wanted = Optional.ofNullable(asked == null ? implied : asked);
     Optional<CloudChoice> stored = read();
     if (stored.isPresent() && (wanted.isEmpty() || wanted.equals(stored))) {
