@@ -1,5 +1,8 @@
 package io.clusterapi.gateway.http;
 
+import static io.clusterapi.gateway.http.RequestSteps.continueAfter;
+import static io.clusterapi.gateway.http.RequestSteps.respond;
+
 import io.clusterapi.gateway.access.AccessLog;
 import io.clusterapi.gateway.access.AccountTokens;
 import io.clusterapi.gateway.access.Authentication;
@@ -8,8 +11,6 @@ import io.clusterapi.gateway.access.Impersonation;
 import io.clusterapi.gateway.access.Right;
 import io.clusterapi.gateway.access.SelfReviews;
 import io.clusterapi.gateway.access.User;
-import io.clusterapi.gateway.account.GrantingRights;
-import io.clusterapi.gateway.account.TokenRequests;
 import io.clusterapi.gateway.api.Answer;
 import io.clusterapi.gateway.api.ApiCall;
 import io.clusterapi.gateway.api.Endpoint;
@@ -17,7 +18,6 @@ import io.clusterapi.gateway.api.Failures;
 import io.clusterapi.gateway.api.Host;
 import io.clusterapi.gateway.api.Namespaces;
 import io.clusterapi.gateway.api.UserReview;
-import io.clusterapi.gateway.api.WriteReview;
 import io.clusterapi.gateway.events.EventLists;
 import io.clusterapi.gateway.installation.InstallationReader;
 import io.clusterapi.gateway.routing.Forwarding;
@@ -25,11 +25,6 @@ import io.clusterapi.gateway.routing.Histories;
 import io.clusterapi.gateway.routing.MoveSteps;
 import io.clusterapi.gateway.routing.OwnerLimits;
 import io.clusterapi.gateway.routing.Owners;
-import io.clusterapi.gateway.routing.SocketWatch;
-import io.clusterapi.gateway.write.CreationRight;
-import io.clusterapi.gateway.write.DryRuns;
-import io.clusterapi.gateway.write.NamespaceGuard;
-import io.clusterapi.gateway.write.OwnershipGuard;
 import io.clusterapi.gateway.write.Writes;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.ApiPath;
@@ -38,23 +33,18 @@ import io.clusterapi.http.protocol.Events;
 import io.clusterapi.http.protocol.HistoryProtocol;
 import io.clusterapi.http.protocol.Representation;
 import io.clusterapi.http.protocol.RequestBody;
-import io.clusterapi.http.protocol.ResponseWriter;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
-import io.clusterapi.model.Owner;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * The API's single address. It authenticates and authorizes each request, answers those about the
@@ -83,23 +73,17 @@ public final class Gateway {
   private final Vertx vertx;
   private final Authentication authentication;
   private final Authorization authorization;
-  private final List<UserReview> userReviews;
   private final SelfReviews selfReviews;
   private final Documents documents;
   private final Documents aggregatedDocuments;
-  private final Owners owners;
   private final Forwarding forwarding;
-  private final Writes writes;
-  private final NamespaceGuard namespaces;
-  private final InstallationReader installation;
   private final Impersonation impersonation;
-  private final EventLists events;
   private final Histories histories;
   private final MoveSteps moves;
-  private final TokenRequests tokens;
   private final AccessLog accessLog;
   private final Host host;
   private final Restarts restarts;
+  private final ObjectRequests objects;
   private final long maxBody;
   private final List<Endpoint> endpoints = new CopyOnWriteArrayList<>();
 
@@ -129,31 +113,18 @@ public final class Gateway {
     this.vertx = parts.vertx();
     this.authentication = parts.authentication();
     this.authorization = parts.authorization();
-    this.userReviews =
-        Stream.concat(
-                Stream.of(
-                    new CreationRight(authorization),
-                    new GrantingRights(authorization),
-                    new OwnershipGuard(parts.forwarding())),
-                parts.userReviews().stream())
-            .toList();
     this.documents = Documents.all(parts.vertx(), parts.owners(), parts.host());
     this.aggregatedDocuments =
         Documents.aggregated(parts.vertx(), parts.owners(), parts.host().groups());
     this.selfReviews = new SelfReviews(parts.authorization(), documents.discovery());
     this.impersonation = new Impersonation(parts.authorization());
-    this.owners = parts.owners();
     this.forwarding = parts.forwarding();
-    this.writes = parts.writes();
-    this.namespaces = new NamespaceGuard(parts.namespaces(), parts.forwarding());
-    this.installation = parts.installation();
-    this.events = parts.events();
-    this.histories = new Histories(authorization, owners, forwarding);
+    this.histories = new Histories(authorization, parts.owners(), forwarding);
     this.moves = parts.moves();
-    this.tokens = new TokenRequests(authorization, parts.tokens());
     this.accessLog = parts.accessLog();
     this.host = parts.host();
-    this.restarts = new Restarts(owners, forwarding, host);
+    this.restarts = new Restarts(parts.owners(), forwarding, host);
+    this.objects = new ObjectRequests(parts, restarts);
     this.maxBody = parts.maxBody();
   }
 
@@ -164,8 +135,7 @@ public final class Gateway {
 
   /** Sends a read, or a write as a dry run, after all checks of a real request. */
   public Future<Answer> tryAsUser(ApiCall call) {
-    return new DryRuns(authorization, host, namespaces, this::findUserReviews, forwarding, writes)
-        .send(call);
+    return objects.tryAsUser(call);
   }
 
   /** Handles a request under {@link #PATHS}. */
@@ -185,31 +155,6 @@ public final class Gateway {
     } catch (RuntimeException e) {
       Failures.answer(request, e);
     }
-  }
-
-  /** Continues a request after a check. Most checks are complete at once. */
-  private static <T> void continueAfter(RoutingContext context, Future<T> check, Consumer<T> then) {
-    HttpServerRequest request = context.request();
-    if (!check.isComplete()) {
-      // The body waits for the check. If nobody reads it, it must not block the connection.
-      request.pause();
-      context.addEndHandler(
-          done -> {
-            if (!request.isEnded()) {
-              request.resume();
-            }
-          });
-    }
-    check
-        .onSuccess(
-            result -> {
-              try {
-                then.accept(result);
-              } catch (RuntimeException e) {
-                Failures.answer(request, e);
-              }
-            })
-        .onFailure(failure -> Failures.answer(request, failure));
   }
 
   private void route(RoutingContext context, User user) {
@@ -283,9 +228,10 @@ public final class Gateway {
             guard(context, current -> authorization.check(current, right));
           }
           if (kind.isEmpty()) {
-            serveEvents(request, user, path, query, right);
+            objects.serveEvents(request, user, path, query, right);
           } else {
-            serveObjects(context, ApiCall.of(request, kind.get(), path, query, user), right);
+            objects.serveObjects(
+                context, ApiCall.of(request, kind.get(), path, query, user), right);
           }
         });
   }
@@ -315,6 +261,7 @@ public final class Gateway {
           path.resource() + (reads ? " are read-only" : " are created, not read"));
     }
     respond(
+        vertx,
         request,
         Representation.JSON,
         reads
@@ -336,7 +283,8 @@ public final class Gateway {
         context,
         Future.all(rights.stream().map(right -> authorization.check(user, right)).toList()),
         allowed ->
-            respond(request, Representation.JSON, moves.answer(request, user, path, maxBody)));
+            respond(
+                vertx, request, Representation.JSON, moves.answer(request, user, path, maxBody)));
   }
 
   /** Records a request. An impersonation is a second entry. */
@@ -344,136 +292,6 @@ public final class Gateway {
     user.impersonator()
         .ifPresent(real -> accessLog.record(real, Impersonation.ofUser(user.name()), code));
     accessLog.record(user, right, code);
-  }
-
-  private void serveObjects(RoutingContext context, ApiCall call, Right right) {
-    HttpServerRequest request = context.request();
-    Kind kind = call.kind();
-    boolean watch = right.verb().equals("watch");
-    if (RequestBody.declaredLength(request) > maxBody) {
-      throw ApiFailure.tooLarge(maxBody);
-    }
-    boolean socket = watch && asksForWebSocket(request);
-    // The host's discovery also has kinds without a configured service. Their lists are empty.
-    boolean own =
-        kind.owner().equals(Owner.GATEWAY) || (call.user().ofHost() && !owners.present(kind));
-    if (socket && (own || !SocketWatch.isAskedFor(request))) {
-      refuseWebSocket(request);
-      return;
-    }
-    host.checkRequest(call);
-    if (TokenRequests.serves(call)) {
-      sendWhole(request, call, tokens::answer);
-      return;
-    }
-    if (!right.readOnly()) {
-      context.addHeadersEndHandler(ready -> authorization.noteWrite(kind));
-    }
-    if (own) {
-      installation
-          .answer(request, kind, call.path(), call.query())
-          .onFailure(failure -> Failures.answer(request, failure));
-      return;
-    }
-    continueAfter(
-        context,
-        restarts
-            .awaitOwner(context, call, right)
-            .compose(there -> namespaces.admit(context, call))
-            .compose(admitted -> findUserReviews(call)),
-        reviews -> {
-          if (socket) {
-            forwarding.forwardSocketWatch(request, kind, call.user());
-          } else if (watch) {
-            forwarding.forwardWatch(request, kind, call.user());
-          } else if (host.allowsEmptyAnswer(call)) {
-            sendWhole(request, call, whole -> sendOrAnswerEmpty(request, whole));
-          } else if (!right.readOnly() && (!reviews.isEmpty() || writes.intercepts(call))) {
-            sendWhole(request, call, whole -> writes.send(whole, reviews));
-          } else {
-            forwarding.forward(request, kind, call.user());
-          }
-        });
-  }
-
-  private Future<List<WriteReview>> findUserReviews(ApiCall call) {
-    List<Future<Optional<WriteReview>>> found =
-        userReviews.stream().map(review -> review.find(call)).toList();
-    return Future.all(found)
-        .map(all -> found.stream().flatMap(review -> review.result().stream()).toList());
-  }
-
-  /** Reads the body, sends the request, and writes the answer. */
-  private void sendWhole(
-      HttpServerRequest request, ApiCall call, Function<ApiCall, Future<Answer>> send) {
-    Representation wanted = Representation.negotiate(request.getHeader("Accept"));
-    Future<byte[]> body =
-        request.isEnded()
-            ? Future.succeededFuture(new byte[0])
-            : RequestBody.read(request, maxBody);
-    respond(
-        request,
-        wanted,
-        body.compose(bytes -> send.apply(call.withBody(call.contentType(), bytes))));
-  }
-
-  /** Sends a list or the deletion of a collection, and reports no objects if the owner is down. */
-  private Future<Answer> sendOrAnswerEmpty(HttpServerRequest request, ApiCall call) {
-    Representation wanted = Representation.negotiate(request.getHeader("Accept"));
-    return (call.method().equals("GET") ? forwarding.send(call) : writes.send(call))
-        .map(
-            answer ->
-                answer.ok() || answer.code() == 503
-                    ? new Answer(
-                        200,
-                        installation.shapeList(
-                            call.kind(), call.path(), call.query(), wanted, answer.body()),
-                        answer.warnings())
-                    : answer);
-  }
-
-  private void serveEvents(
-      HttpServerRequest request, User user, ApiPath path, Map<String, String> query, Right right) {
-    Representation representation = Representation.negotiate(request.getHeader("Accept"));
-    if (!right.verb().equals("watch") || !request.method().name().equals("GET")) {
-      respond(
-          request,
-          representation,
-          events.answer(request.method().name(), path, query, representation, user));
-    } else if (asksForWebSocket(request)) {
-      refuseWebSocket(request);
-    } else {
-      events.watch(request, path, query, representation, user);
-    }
-  }
-
-  private void respond(
-      HttpServerRequest request, Representation representation, Future<Answer> result) {
-    HttpServerResponse response = request.response();
-    result
-        .onFailure(failure -> Failures.answer(request, failure))
-        .onSuccess(
-            answer -> {
-              int retryAfter =
-                  answer.ok() ? 0 : answer.body().at("/details/retryAfterSeconds").asInt();
-              if (retryAfter > 0 && !response.closed()) {
-                response.putHeader("Retry-After", Integer.toString(retryAfter));
-              }
-              ResponseWriter.write(
-                  vertx, response, representation, answer.code(), answer.body(), answer.warnings());
-            });
-  }
-
-  /**
-   * The fabric8 client first tries to watch by WebSocket, without a subprotocol. After a 200 it
-   * turns to plain HTTP at once. It would wait for an endless answer, and repeat a 5xx for minutes.
-   */
-  private static void refuseWebSocket(HttpServerRequest request) {
-    request.response().putHeader("Connection", "close").end();
-  }
-
-  private static boolean asksForWebSocket(HttpServerRequest request) {
-    return "websocket".equalsIgnoreCase(request.getHeader("Upgrade"));
   }
 
   private static boolean isSelfReview(ApiPath path) {
@@ -487,6 +305,7 @@ public final class Gateway {
       throw ApiFailure.methodNotAllowed("reviews are created, not read");
     }
     respond(
+        vertx,
         request,
         Representation.JSON,
         RequestBody.read(request, maxBody)

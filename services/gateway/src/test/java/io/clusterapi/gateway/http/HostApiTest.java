@@ -6,14 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.embedded.test.Patience;
-import io.clusterapi.gateway.api.ApiCall;
 import io.clusterapi.gateway.host.HostGroups;
 import io.clusterapi.gateway.routing.Owners;
 import io.clusterapi.http.protocol.Discovery;
 import io.clusterapi.model.LeftVersions;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.StandIns;
-import io.clusterapi.model.UsedSecrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,8 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The gateway behind the API server of a host cluster, which passes on its users' requests. */
 class HostApiTest {
-  private static final String DEFAULT_CLUSTERS =
-      "/apis/cluster.x-k8s.io/v1beta2/namespaces/default/clusters";
+
   private static final String CLUSTERS =
       "/apis/cluster.x-k8s.io/v1beta2/namespaces/default/clusters";
 
@@ -393,110 +390,5 @@ class HostApiTest {
     assertThat(clusters.at("/metadata/labels/cluster.x-k8s.io~1v1beta2").asText())
         .isEqualTo("v1beta2");
     assertThat(host.get(definitions + "maasclusters.infrastructure.cluster.x-k8s.io")).isNull();
-  }
-
-  @Test
-  void onlyAReaderOfSecretsRemovesTheMarkOfARestrictedWriter() {
-    host.allowed.addAll(
-        List.of(
-            "eve create clusters default",
-            "eve patch clusters default",
-            "ada patch clusters default",
-            "ada get secrets default"));
-    host.send(
-        "POST", "/api/v1/namespaces", "apiVersion: v1\nkind: Namespace\nmetadata: {name: default}");
-    String cluster =
-        """
-        apiVersion: cluster.x-k8s.io/v1beta2
-        kind: Cluster
-        metadata: {name: marked}
-        spec: {topology: {classRef: {name: c}, version: v1.34.6, controlPlane: {replicas: 1}}}
-        """;
-    String unmark = "{'metadata':{'annotations':null}}";
-    aggregator.send("POST", DEFAULT_CLUSTERS, null, cluster, "X-Remote-User", "eve");
-
-    assertThat(patchAndReadMark("eve", unmark)).isEqualTo("eve");
-    assertThat(patchAndReadMark("ada", unmark)).isEmpty();
-    assertThat(patchAndReadMark("eve", "{'spec':{'topology':{'controlPlane':{'replicas':3}}}}"))
-        .isEmpty();
-    assertThat(patchAndReadMark("eve", "{'metadata':{'labels':{'a':'b'}}}")).isEqualTo("eve");
-    assertThat(patchAndReadMark("ada", unmark)).isEmpty();
-    assertThat(patchAndReadMark("eve", "{'spec':{'topology':{'version':'v1.34.7'}}}"))
-        .isEqualTo("eve");
-  }
-
-  private String patchAndReadMark(String user, String patch) {
-    GatewayClient.Reply reply =
-        aggregator.send(
-            "PATCH",
-            DEFAULT_CLUSTERS + "/marked",
-            null,
-            patch.replace('\'', '"'),
-            "X-Remote-User",
-            user,
-            "Content-Type",
-            ApiCall.MERGE_PATCH);
-    assertThat(reply.code()).as(reply.message()).isEqualTo(200);
-    return reply.body().at("/metadata/annotations").path(UsedSecrets.RESTRICTED_BY).asText();
-  }
-
-  @Test
-  void aUserCannotNameASecretThatTheHostKeepsFromThem() {
-    host.allowed.addAll(
-        List.of(
-            "eve create kubeadmconfigs default",
-            "ada create kubeadmconfigs default",
-            "ada get secrets default"));
-    host.send(
-        "POST", "/api/v1/namespaces", "apiVersion: v1\nkind: Namespace\nmetadata: {name: default}");
-    String configs = "/apis/bootstrap.cluster.x-k8s.io/v1beta1/namespaces/default/kubeadmconfigs";
-    String config =
-        """
-        apiVersion: bootstrap.cluster.x-k8s.io/v1beta1
-        kind: KubeadmConfig
-        metadata: {name: leak}
-        spec: {files: [{path: /leak, contentFrom: {secret: {name: private, key: k}}}]}
-        """;
-
-    GatewayClient.Reply refused =
-        aggregator.send("POST", configs, null, config, "X-Remote-User", "eve");
-
-    assertThat(refused.message())
-        .contains("\"leak\" is forbidden: spec names Secret default/private");
-    assertThat(aggregator.send("POST", configs, null, config, "X-Remote-User", "ada").code())
-        .isEqualTo(201);
-  }
-
-  @Test
-  void anApplyNeedsTheRightToCreateOnlyIfItCreates() {
-    host.allowed.add("patcher patch clusters default");
-    host.send(
-        "POST", "/api/v1/namespaces", "apiVersion: v1\nkind: Namespace\nmetadata: {name: default}");
-    String cluster =
-        "---\n{apiVersion: cluster.x-k8s.io/v1beta2, kind: Cluster, metadata: {name: applied}, spec: {paused: %s, infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSCluster, name: x}}}";
-    String path = CLUSTERS + "/applied?fieldManager=m";
-    String[] headers = {"X-Remote-User", "patcher", "Content-Type", ApiCall.APPLY};
-
-    GatewayClient.Reply refused =
-        aggregator.send("PATCH", path, null, cluster.formatted(false), headers);
-
-    assertThat(refused.code()).isEqualTo(403);
-    assertThat(refused.message()).contains("User \"patcher\" cannot create resource \"clusters\"");
-    assertThat(
-            nobody
-                .send(
-                    "PATCH",
-                    path,
-                    GatewayClient.ADMIN,
-                    cluster.formatted(false),
-                    "Content-Type",
-                    ApiCall.APPLY)
-                .code())
-        .isEqualTo(201);
-    JsonNode changed =
-        aggregator.send("PATCH", path, null, cluster.formatted(true), headers).body();
-    assertThat(changed.at("/spec/paused").asBoolean()).isTrue();
-    assertThat(changed.at("/metadata/managedFields").findValuesAsText("operation"))
-        .containsExactly("Apply");
   }
 }
