@@ -1,5 +1,6 @@
 # The annotation runbook is a path in the package and in the repository.
 # A process may count before its first scrape, which increase() misses. So some rules read process_uptime_seconds.
+# A service is named by the label pod on Kubernetes, and by the label capi_service elsewhere.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata: {name: capi, namespace: capi-system}
@@ -9,19 +10,19 @@ spec:
     rules:
     - alert: CapiNoSingleLeader
       # A Pod that no longer answers counts as 0 for 15 minutes.
-      expr: sum by (deployment) (label_replace(capi_leading or 0 * max_over_time(capi_leading[15m]), "deployment", "$1", "pod", "(.+)-[^-]+-[^-]+")) != 1
+      expr: sum by (deployment) (label_replace(label_replace(capi_leading or 0 * max_over_time(capi_leading[15m]), "deployment", "$1", "pod", "(.+)-[^-]+-[^-]+"), "deployment", "$1", "capi_service", "(.+)")) != 1
       for: 1m
       labels: {severity: critical}
       annotations:
         summary: "{{ $value }} processes of {{ $labels.deployment }} lead, and not one."
-        description: "See whether its Pods run, and whether capi.postgres.url leads to a primary that answers."
+        description: "See whether its processes run, and whether capi.postgres.url leads to a primary that answers."
         runbook: "docs/guide/runbooks.md#capinosingleleader"
     - alert: CapiRelayLags
       expr: min_over_time(capi_relay_lag[2m]) > 0 and delta(capi_relay_lag[2m]) >= 0
       for: 1m
       labels: {severity: warning}
       annotations:
-        summary: "{{ $labels.pod }} does not publish its journal entries."
+        summary: "{{ or $labels.pod $labels.instance }} does not publish its journal entries."
         description: "Kafka may be away, or refuse a record: see the log."
         runbook: "docs/guide/runbooks.md#capirelaylags"
     - alert: CapiClustersWait
@@ -29,7 +30,7 @@ spec:
       for: 5m
       labels: {severity: warning}
       annotations:
-        summary: "Clusters wait for a reconciliation by {{ $labels.pod }}, and their number does not fall."
+        summary: "Clusters wait for a reconciliation by {{ or $labels.pod $labels.instance }}, and their number does not fall."
         description: "See its CPU and the latency of PostgreSQL."
         runbook: "docs/guide/runbooks.md#capiclusterswait"
     - alert: CapiLinksWait
@@ -37,7 +38,7 @@ spec:
       for: 5m
       labels: {severity: warning}
       annotations:
-        summary: "{{ $labels.pod }} has not checked {{ $value }} workload clusters since its start."
+        summary: "{{ or $labels.pod $labels.instance }} has not checked {{ $value }} workload clusters since its start."
         description: "See whether their API servers can be reached."
         runbook: "docs/guide/runbooks.md#capilinkswait"
     - alert: CapiPlanningFails
@@ -45,7 +46,7 @@ spec:
       for: 0m
       labels: {severity: warning}
       annotations:
-        summary: "{{ $labels.pod }} cannot plan an object of kind {{ $labels.kind }}."
+        summary: "{{ or $labels.pod $labels.instance }} cannot plan an object of kind {{ $labels.kind }}."
         description: "The object has the reason InternalError, and the log the details."
         runbook: "docs/guide/runbooks.md#capiplanningfails"
     - alert: CapiDeadLetters
@@ -53,7 +54,7 @@ spec:
       for: 0m
       labels: {severity: warning}
       annotations:
-        summary: "{{ $labels.pod }} could not read or apply a record."
+        summary: "{{ or $labels.pod $labels.instance }} could not read or apply a record."
         description: "See ./capi dlq list."
         runbook: "docs/guide/runbooks.md#capideadletters"
     - alert: CapiWritesConflict
@@ -61,7 +62,7 @@ spec:
       for: 30m
       labels: {severity: warning}
       annotations:
-        summary: "More than a fifth of the writes of {{ $labels.pod }} conflict."
+        summary: "More than a fifth of the writes of {{ or $labels.pod $labels.instance }} conflict."
         description: "Something writes the same objects all the time."
         runbook: "docs/guide/runbooks.md#capiwritesconflict"
     - alert: CapiReconcilesIdly
@@ -69,7 +70,7 @@ spec:
       for: 30m
       labels: {severity: warning}
       annotations:
-        summary: "Nine of ten reconciliations of {{ $labels.pod }} change nothing."
+        summary: "Nine of ten reconciliations of {{ or $labels.pod $labels.instance }} change nothing."
         description: "Something triggers reconciliations without a change."
         runbook: "docs/guide/runbooks.md#capireconcilesidly"
     - alert: CapiOperationsAtLimit
@@ -77,7 +78,7 @@ spec:
       for: 0m
       labels: {severity: warning}
       annotations:
-        summary: "{{ $labels.pod }} tries as many operations at once as capi.operations.at-once allows."
+        summary: "{{ or $labels.pod $labels.instance }} tries as many operations at once as capi.operations.at-once allows."
         description: "The cloud may be slow or throttle."
         runbook: "docs/guide/runbooks.md#capioperationsatlimit"
     - alert: CapiAuditLost
@@ -85,7 +86,7 @@ spec:
       for: 0m
       labels: {severity: warning}
       annotations:
-        summary: "{{ $labels.pod }} lost audit events."
+        summary: "{{ or $labels.pod $labels.instance }} lost audit events."
         description: "Kafka was away."
         runbook: "docs/guide/runbooks.md#capiauditlost"
     - alert: CapiMoveOpen
@@ -93,7 +94,7 @@ spec:
       for: 15m
       labels: {severity: critical}
       annotations:
-        summary: "{{ $labels.pod }} does not manage the clusters of a move that has not ended."
+        summary: "{{ or $labels.pod $labels.instance }} does not manage the clusters of a move that has not ended."
         description: "Run the same clusterctl move again, or add --abort."
         runbook: "docs/guide/runbooks.md#capimoveopen"
     - alert: CapiClustersHeld
@@ -101,7 +102,7 @@ spec:
       for: 1h
       labels: {severity: warning}
       annotations:
-        summary: "{{ $labels.pod }} does not manage the clusters that a restore has held."
+        summary: "{{ or $labels.pod $labels.instance }} does not manage the clusters that a restore has held."
         description: "See clusterctl restore --status."
         runbook: "docs/guide/runbooks.md#capiclustersheld"
     - alert: CapiCertificateEnds
@@ -145,14 +146,14 @@ spec:
       labels: {severity: critical}
       annotations:
         summary: "{{ $value }} stored Secrets need a key that capi.secrets.key-file lacks."
-        description: "Add the former key as a further line, and do not stop {{ $labels.pod }} before that."
+        description: "Add the former key as a further line, and do not stop {{ or $labels.pod $labels.instance }} before that."
         runbook: "docs/guide/runbooks.md#capisecretslacktheirkey"
     - alert: CapiHeapShort
       expr: capi_heap_short > 0
       for: 5m
       labels: {severity: warning}
       annotations:
-        summary: "{{ $labels.pod }} is short of heap."
+        summary: "{{ or $labels.pod $labels.instance }} is short of heap."
         description: "Raise its memory limit. Its path /q/health has the figures."
         runbook: "docs/guide/runbooks.md#capiheapshort"
     - alert: CapiServiceNotHealthy
@@ -161,7 +162,7 @@ spec:
       for: 5m
       labels: {severity: warning}
       annotations:
-        summary: "{{ $labels.pod }} cannot do one of its jobs."
+        summary: "{{ or $labels.pod $labels.instance }} cannot do one of its jobs."
         description: "Its path /q/health names the cause and the remedy."
         runbook: "docs/guide/runbooks.md#capiservicenothealthy"
     - alert: CapiServiceGone
@@ -171,19 +172,19 @@ spec:
           capi_service_expected
           or (max_over_time(capi_service_expected[1h]) unless on () capi_service_expected)
           or label_replace(vector(1), "deployment", "gateway", "", ""))
-        unless on (deployment) label_replace(capi_health_troubles, "deployment", "$1", "pod", "(.+)-[^-]+-[^-]+")
+        unless on (deployment) label_replace(label_replace(capi_health_troubles, "deployment", "$1", "pod", "(.+)-[^-]+-[^-]+"), "deployment", "$1", "capi_service", "(.+)")
       for: 1m
       labels: {severity: critical}
       annotations:
         summary: "No process of {{ $labels.deployment }} answers Prometheus."
-        description: "See whether its Pods exist and run."
+        description: "See whether its Pods or systemd units run."
         runbook: "docs/guide/runbooks.md#capiservicegone"
     - alert: CapiPodDown
-      expr: up{job=~".+/capi-(services|gateway)"} == 0
+      expr: up{job=~".+/capi-(services|gateway)"} == 0 or up{capi_service!=""} == 0
       for: 10m
       labels: {severity: warning}
       annotations:
-        summary: "{{ $labels.pod }} does not answer Prometheus."
+        summary: "{{ or $labels.pod $labels.instance }} does not answer Prometheus."
         description: "See why it does not start, or the error of its target."
         runbook: "docs/guide/runbooks.md#capipoddown"
     - alert: CapiApiErrors
@@ -274,6 +275,6 @@ spec:
       for: 0m
       labels: {severity: warning}
       annotations:
-        summary: "{{ $labels.pod }} left out a record that it cannot publish."
+        summary: "{{ or $labels.pod $labels.instance }} left out a record that it cannot publish."
         description: "The log names the record and the cause."
         runbook: "docs/guide/runbooks.md#capirecordsskipped"

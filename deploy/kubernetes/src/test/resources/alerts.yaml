@@ -2,6 +2,11 @@
 # A series has a value each minute, in promtool's notation. "fires" lists the labels of the firing alerts at a time.
 # Write 0+0x5 for zeros: older versions read 0x5 as one hexadecimal number.
 CapiNoSingleLeader:
+- case: one of two services on a plain server stops
+  series:
+    capi_leading{capi_service="machine-svc"}: 1x5 stale
+    capi_leading{capi_service="cluster-svc"}: 1x10
+  fires: {5m: [], 8m: [{deployment: machine-svc}]}
 - case: the leader ends, and its standby does not take over
   series:
     capi_leading{pod="machine-svc-1-a"}: 1x5 stale
@@ -165,6 +170,12 @@ CapiServiceNotHealthy:
   fires: {4m: [], 6m: [{pod: a}]}
 
 CapiServiceGone:
+- case: a service on a plain server stops
+  series:
+    capi_health_troubles{capi_service="gateway"}: 0+0x10
+    capi_health_troubles{capi_service="machine-svc"}: 0+0x5 stale
+    capi_service_expected{capi_service="gateway", deployment="machine-svc"}: 1x10
+  fires: {5m: [], 8m: [{deployment: machine-svc}]}
 - case: the gateway stops
   series:
     capi_health_troubles{pod="gateway-1-a"}: 0+0x5 stale
@@ -189,6 +200,10 @@ CapiServiceGone:
   fires: {5m: [], 30m: [{deployment: gateway}, {deployment: provider-aws}]}
 
 CapiPodDown:
+- case: a process on a plain server is down
+  series:
+    up{capi_service="machine-svc"}: 0+0x11 1x5
+  fires: {9m: [], 10m: [{capi_service: machine-svc}], 13m: []}
 - case: a Pod of ours and a foreign one are down
   series:
     up{job="capi-system/capi-services"}: 0+0x11 1x5
