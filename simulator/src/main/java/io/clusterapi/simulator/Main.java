@@ -3,6 +3,7 @@ package io.clusterapi.simulator;
 import com.amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider;
 import io.clusterapi.simulator.cloud.Ledger;
 import io.clusterapi.simulator.http.HeapShortage;
+import io.clusterapi.simulator.http.PeerUsers;
 import io.clusterapi.simulator.machine.Endpoints;
 import io.clusterapi.simulator.machine.Kubeadm;
 import io.clusterapi.simulator.machine.Machines;
@@ -53,7 +54,13 @@ public final class Main {
     SimulatorSettings settings;
     try {
       settings = SimulatorSettings.of(System.getProperties());
-      simulator = Simulator.start(settings, Main::kubernetes);
+      boolean ownerOnly =
+          Boolean.parseBoolean(System.getProperty("capi.simulator.owner-only", "false"));
+      simulator =
+          Simulator.start(
+              settings,
+              Main::kubernetes,
+              ownerOnly ? PeerUsers.ownerAndRoot() : connection -> true);
     } catch (IllegalArgumentException | IllegalStateException e) {
       System.err.println(e.getMessage());
       System.exit(1);

@@ -24,6 +24,7 @@ import io.clusterapi.simulator.workload.WorkloadClusters;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
+import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -47,6 +48,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 
 /** A running simulator: its clouds, machines and their Kubernetes, on one port. */
 public final class Simulator implements AutoCloseable {
@@ -79,7 +81,10 @@ public final class Simulator implements AutoCloseable {
   private final HttpServer server;
   private final String host;
 
-  private Simulator(SimulatorSettings settings, KubernetesFactory kubernetes) {
+  private Simulator(
+      SimulatorSettings settings,
+      KubernetesFactory kubernetes,
+      Predicate<HttpConnection> admitted) {
     Path data = settings.data().toAbsolutePath();
     Clock clock = Clock.systemUTC();
     host = settings.host();
@@ -130,7 +135,7 @@ public final class Simulator implements AutoCloseable {
       apis.add(new EtcdControls(clusters));
     }
     clouds.forEach(cloud -> apis.add(cloud.api()));
-    server = listen(settings, new SimulatorServer(apis, ledger, faults, machines));
+    server = listen(settings, new SimulatorServer(apis, ledger, faults, machines, admitted));
   }
 
   /**
@@ -140,7 +145,15 @@ public final class Simulator implements AutoCloseable {
    *     uses the folder
    */
   public static Simulator start(SimulatorSettings settings, KubernetesFactory kubernetes) {
-    return new Simulator(settings, kubernetes);
+    return start(settings, kubernetes, connection -> true);
+  }
+
+  /** The same, and the clouds' port serves only the admitted connections. */
+  static Simulator start(
+      SimulatorSettings settings,
+      KubernetesFactory kubernetes,
+      Predicate<HttpConnection> admitted) {
+    return new Simulator(settings, kubernetes, admitted);
   }
 
   /** Ends at once the clouds' running work that takes at most this long, such as a clone. */

@@ -12,6 +12,7 @@ import io.clusterapi.simulator.machine.MachineRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.regex.Matcher;
@@ -46,9 +48,15 @@ public final class SimulatorServer {
   private final Ledger ledger;
   private final Faults faults;
   private final MachineRegistry machines;
+  private final Predicate<HttpConnection> admitted;
 
   public SimulatorServer(
-      List<CloudApi> clouds, Ledger ledger, Faults faults, MachineRegistry machines) {
+      List<CloudApi> clouds,
+      Ledger ledger,
+      Faults faults,
+      MachineRegistry machines,
+      Predicate<HttpConnection> admitted) {
+    this.admitted = admitted;
     this.clouds = List.copyOf(clouds);
     this.ledger = ledger;
     this.faults = faults;
@@ -69,6 +77,10 @@ public final class SimulatorServer {
   }
 
   private void receive(Vertx vertx, HttpServerRequest request) {
+    if (!admitted.test(request.connection())) {
+      text(request, 403, "Only root and the simulator's own user may call it\n");
+      return;
+    }
     Buffer body = Buffer.buffer();
     boolean[] refused = new boolean[1];
     request.handler(
