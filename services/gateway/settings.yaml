@@ -7,6 +7,10 @@ Gateway:
   capi.gateway.tls.key:
     default: none, required
     meaning: PEM file with the key of `capi.gateway.tls.certificate`.
+  capi.gateway.loopback.certificate: PEM file with a second certificate, for clients that call `localhost` or `127.0.0.1`. `./capi` sets it.
+  capi.gateway.loopback.key: PEM file with the key of `capi.gateway.loopback.certificate`.
+  capi.gateway.restore-port: The loopback port of `capi.restore.listen`, which the gateway then serves below `/restores`. `./capi` sets it.
+  capi.external-url: '`https://HOST` or `https://HOST:PORT`, at which [other hosts](../guide/external-access.md) reach the API and the web UI. On Kubernetes, it is only the default of `capi.page.url`.'
   capi.gateway.client-ca:
     default: none, required without a host cluster
     meaning: 'PEM file with the authority whose client certificates are users: common name is the user, organizations are the groups.'

@@ -50,6 +50,9 @@ routes:
 - {id: getHealthProbe, route: "GET /q/health/{probe}", answer: Health, codes: [200, 503], open: true}
 - {id: getInfo, route: GET /q/info, answer: ServiceInfo, open: true}
 - {id: getMetrics, route: GET /q/metrics, answer: string, type: text/plain, also: {application/openmetrics-text: string}, open: true}
+- {id: listScrapeTargets, route: GET /q/targets, answer: ScrapeTargets}
+- {id: getTargetMetrics, route: "GET /q/targets/{name}", answer: string, type: text/plain}
+- {id: downloadRestoreCopy, route: "GET /restores/{namespace}/{store}/{name}", answer: binary, type: application/octet-stream, open: true}
 
 - {id: getSignInMethods, route: GET /auth/methods, answer: SignInMethods, open: true}
 - {id: createSignInLink, route: POST /auth/links, answer: SignInLink, codes: [201]}

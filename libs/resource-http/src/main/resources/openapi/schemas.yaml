@@ -228,6 +228,7 @@ io.clusterapi:
     properties: {major: string, minor: string, gitVersion: string, gitCommit: string, gitTreeState: string, buildDate: string,
                  goVersion: string, compiler: string, platform: string}
   Health: {properties: {status: string, checks: [{properties: {name: string, status: string, data: AnyObject}}]}}
+  ScrapeTargets: [{properties: {targets: [string], labels: AnyObject}}]
   ServiceInfo: {properties: {os: Texts, java: Texts, build: Texts}}
 
   SignInMethods: {properties: {oidc: boolean}}

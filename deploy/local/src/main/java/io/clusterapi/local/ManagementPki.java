@@ -13,6 +13,7 @@ import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.function.Supplier;
 
 /**
@@ -58,7 +59,7 @@ public record ManagementPki(StateFolder state) {
    */
   public void ensure(int gatewayPort, Instant now) {
     try {
-      certificates().ensure(now);
+      certificates().ensure(List.of(), now);
       StateFolder.writePrivately(state.adminKubeconfig(), kubeconfig(gatewayPort));
       ensureSecret(state.internalToken(), () -> HexFormat.of().formatHex(random(32)) + "\n");
       ensureSecret(

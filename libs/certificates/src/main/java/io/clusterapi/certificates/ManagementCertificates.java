@@ -16,6 +16,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The CA of a local stack's management API, with the certificates of the gateway and the
@@ -61,8 +62,13 @@ public record ManagementCertificates(Path directory) {
     return directory.resolve("admin.key");
   }
 
-  /** Creates what is missing or unusable, and renews what is due. */
-  public void ensure(Instant now) throws IOException {
+  /**
+   * Creates what is missing or unusable, and renews what is due.
+   *
+   * @param externalHosts further names and addresses of the gateway; renewals keep them
+   */
+  public void ensure(List<String> externalHosts, Instant now) throws IOException {
+    List<String> hosts = Stream.concat(HOSTS.stream(), externalHosts.stream()).distinct().toList();
     PrivateFiles.createDirectory(directory);
     withLock(
         () -> {
@@ -73,10 +79,10 @@ public record ManagementCertificates(Path directory) {
             PrivateFiles.write(caCertificate(), created.certificatePem());
           }
           CertificateAuthority ca = renewCa(now);
-          if (!isUsable(ca, gatewayCertificate(), gatewayKey(), HOSTS)) {
+          if (!isUsable(ca, gatewayCertificate(), gatewayKey(), hosts)) {
             Files.deleteIfExists(gatewayCertificate());
             write(
-                ca.issue("CN=gateway", Use.SERVER, HOSTS, VALIDITY, now),
+                ca.issue("CN=gateway", Use.SERVER, hosts, VALIDITY, now),
                 gatewayCertificate(),
                 gatewayKey());
           }

@@ -1,11 +1,13 @@
 package io.clusterapi.certificates;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.stream.Stream;
 
 /** Writes files that only their owner can read. */
 public final class PrivateFiles {
@@ -28,6 +30,17 @@ public final class PrivateFiles {
       Files.createDirectory(
           directory,
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    }
+  }
+
+  /** Writes a file, or a directory with all its files, to the disk. */
+  public static void sync(Path root) throws IOException {
+    try (Stream<Path> paths = Files.walk(root)) {
+      for (Path path : paths.filter(each -> !Files.isSymbolicLink(each)).toList()) {
+        try (FileChannel channel = FileChannel.open(path)) {
+          channel.force(true);
+        }
+      }
     }
   }
 }

@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.Signature;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.RSAKey;
 import java.util.List;
 import javax.crypto.spec.PBEParameterSpec;
 import javax.net.ssl.KeyManager;
@@ -61,6 +64,38 @@ public final class Tls {
       return factory.getKeyManagers();
     } catch (GeneralSecurityException | IOException e) {
       throw new PkiException("the certificates are no chain: each must be signed by the next");
+    }
+  }
+
+  /**
+   * A key store accepts the key of another certificate, and every handshake then fails.
+   *
+   * @throws PkiException unless the key belongs to the first certificate
+   */
+  public static void requireMatchingKey(String chainPem, String keyPem) {
+    PublicKey certified = Pem.certificate(chainPem).getPublicKey();
+    PrivateKey key = Pem.privateKey(keyPem, certified);
+    if (!isPair(certified, key)) {
+      throw new PkiException("the private key belongs to another certificate");
+    }
+  }
+
+  private static boolean isPair(PublicKey certified, PrivateKey key) {
+    if (certified instanceof RSAKey one && key instanceof RSAKey other) {
+      return one.getModulus().equals(other.getModulus());
+    }
+    try {
+      Signature signature =
+          Signature.getInstance(
+              key.getAlgorithm().equals("EC") ? "SHA256withECDSA" : key.getAlgorithm());
+      signature.initSign(key);
+      signature.update(certified.getEncoded());
+      byte[] signed = signature.sign();
+      signature.initVerify(certified);
+      signature.update(certified.getEncoded());
+      return signature.verify(signed);
+    } catch (GeneralSecurityException e) {
+      return false;
     }
   }
 

@@ -43,9 +43,13 @@ public final class InternalToken {
                             + " services share (at least "
                             + SHORTEST
                             + " characters)"));
+    return read("capi.internal.token-file", Path.of(path));
+  }
+
+  /** Reads the tokens of another setting, whose file has the same format. */
+  public static InternalToken read(String setting, Path file) {
     return new InternalToken(
-        new ReloadedFiles<>(
-            "capi.internal.token-file", List.of(Path.of(path)), texts -> parse(texts.get(0))));
+        new ReloadedFiles<>(setting, List.of(file), texts -> parse(texts.get(0))));
   }
 
   private static List<String> parse(String text) {

@@ -26,6 +26,7 @@ public class ServiceCertificates implements HealthIndicator {
   private static final List<String> CHAINS =
       List.of(
           GATEWAY,
+          "capi.gateway.loopback.certificate",
           "capi.internal.tls.certificate",
           "capi.kafka.tls.certificate",
           "capi.postgres.tls.certificate",

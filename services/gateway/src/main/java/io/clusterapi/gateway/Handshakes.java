@@ -1,15 +1,15 @@
 package io.clusterapi.gateway;
 
+import io.clusterapi.certificates.ServingCertificate;
 import io.clusterapi.gateway.routing.SocketWatch;
 import io.clusterapi.gateway.tls.AnyClientCertificate;
-import io.clusterapi.gateway.tls.ServingCertificate;
 import io.quarkus.vertx.http.HttpServerOptionsCustomizer;
-import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.TrustOptions;
 import jakarta.inject.Singleton;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
@@ -32,11 +32,27 @@ public class Handshakes implements HttpServerOptionsCustomizer {
    * @param key {@code capi.gateway.tls.key}
    */
   Handshakes(
-      Vertx vertx,
       ClientAuthorities clients,
       @ConfigProperty(name = "capi.gateway.tls.certificate") String certificate,
-      @ConfigProperty(name = "capi.gateway.tls.key") String key) {
-    this.certificate = new ServingCertificate(vertx, Path.of(certificate), Path.of(key));
+      @ConfigProperty(name = "capi.gateway.tls.key") String key,
+      @ConfigProperty(name = "capi.gateway.loopback.certificate") Optional<String> loopback,
+      @ConfigProperty(name = "capi.gateway.loopback.key") Optional<String> loopbackKey) {
+    if (loopback.isPresent() != loopbackKey.isPresent()) {
+      throw new IllegalStateException(
+          "capi.gateway.loopback.certificate and capi.gateway.loopback.key belong together: set both or neither");
+    }
+    ServingCertificate main =
+        new ServingCertificate("capi.gateway.tls.certificate", Path.of(certificate), Path.of(key));
+    this.certificate =
+        loopback
+            .map(
+                file ->
+                    new ServingCertificate(
+                        "capi.gateway.loopback.certificate",
+                        Path.of(file),
+                        Path.of(loopbackKey.get())))
+            .map(main::withLoopback)
+            .orElse(main);
     this.clients = new AnyClientCertificate(clients::namedInHandshake);
   }
 

@@ -41,6 +41,7 @@ public class PageRoutes {
       @ConfigProperty(name = "capi.page.enabled", defaultValue = "true") boolean enabled,
       @ConfigProperty(name = "capi.page.folder") Optional<String> folder,
       @ConfigProperty(name = "capi.page.url") Optional<String> url,
+      @ConfigProperty(name = "capi.external-url") Optional<String> externalUrl,
       @ConfigProperty(name = "capi.page.session-life", defaultValue = "8H") Duration sessionLife,
       @ConfigProperty(name = "capi.oidc.scopes", defaultValue = "openid email profile")
           String scopes,
@@ -53,7 +54,12 @@ public class PageRoutes {
     this.folder = folder.map(Path::of);
     this.settings =
         new SignInSettings(
-            url, sessionLife, OidcSettings.read(config), scopes, clientSecretFile.map(Path::of));
+            url.or(
+                () -> externalUrl.map(text -> SignInSettings.parseUrl("capi.external-url", text))),
+            sessionLife,
+            OidcSettings.read(config),
+            scopes,
+            clientSecretFile.map(Path::of));
   }
 
   /** Also makes the API accept the page's sessions. Does nothing if the page is turned off. */

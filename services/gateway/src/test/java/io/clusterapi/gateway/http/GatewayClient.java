@@ -159,6 +159,15 @@ final class GatewayClient implements AutoCloseable {
     return reply;
   }
 
+  /** Sends HEAD, which the OpenAPI document leaves out. */
+  WholeAnswer head(String path, String authorization) {
+    return WholeAnswer.of(client, options("HEAD", path, authorization), null)
+        .toCompletionStage()
+        .toCompletableFuture()
+        .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
+        .join();
+  }
+
   private static OpenApi describeAllKinds() {
     List<Kind> kinds = Stream.concat(Kinds.all().stream(), InstallationKinds.ALL.stream()).toList();
     Discovery discovery = new Discovery(kinds).addEvents();

@@ -3,6 +3,7 @@ package io.clusterapi.gateway.http;
 import static io.clusterapi.embedded.test.Patience.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.certificates.ServingCertificate;
 import io.clusterapi.gateway.access.AccountTokens;
 import io.clusterapi.gateway.access.Authentication;
 import io.clusterapi.gateway.access.Authorities;
@@ -32,7 +33,6 @@ import io.clusterapi.gateway.routing.OwnerClient;
 import io.clusterapi.gateway.routing.Owners;
 import io.clusterapi.gateway.routing.SocketWatch;
 import io.clusterapi.gateway.tls.AnyClientCertificate;
-import io.clusterapi.gateway.tls.ServingCertificate;
 import io.clusterapi.gateway.write.Writes;
 import io.clusterapi.host.HostClientConfig;
 import io.clusterapi.host.HostSettings;
@@ -250,7 +250,9 @@ final class GatewayServer implements AutoCloseable {
                     .setKeyCertOptions(
                         KeyCertOptions.wrap(
                             new ServingCertificate(
-                                vertx, folder.resolve("server.crt"), folder.resolve("server.key"))))
+                                "capi.gateway.tls.certificate",
+                                folder.resolve("server.crt"),
+                                folder.resolve("server.key"))))
                     .setClientAuth(ClientAuth.REQUEST)
                     .setTrustOptions(
                         TrustOptions.wrap(

@@ -8,9 +8,13 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasItem;
 
+import com.sun.net.httpserver.HttpServer;
+import io.clusterapi.certificates.Tls;
+import io.clusterapi.embedded.Ports;
 import io.clusterapi.embedded.test.DescribedAnswers;
 import io.clusterapi.embedded.test.EmbeddedStack;
 import io.clusterapi.gateway.api.ApiCall;
+import io.clusterapi.http.WholeAnswer;
 import io.clusterapi.http.serving.ApiServer;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Owner;
@@ -22,20 +26,31 @@ import io.restassured.http.ContentType;
 import io.restassured.specification.RequestSpecification;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The gateway as it runs, with its settings, in a host cluster. */
 @QuarkusTest
 @QuarkusTestResource(EmbeddedStack.class)
 @QuarkusTestResource(GatewayServiceTest.Surroundings.class)
 class GatewayServiceTest {
+  private static final String MONITORING = "monitoring-token-1";
   private static final String CLUSTERS =
       "/apis/cluster.x-k8s.io/v1beta2/namespaces/default/clusters";
 
@@ -170,6 +185,93 @@ class GatewayServiceTest {
     as("admin-token").accept("application/json").get("/").then().statusCode(404);
   }
 
+  /** Flux pings with HEAD, and Go's client treats a body as a protocol error. */
+  @ParameterizedTest
+  @CsvSource({
+    "/livez/ping, none, 200",
+    "/version, admin-token, 200",
+    "/version, none, 401",
+    "/page/packaged.js, none, 200",
+    "/swagger-ui/page.js, none, 200",
+    "/q/health/live, none, 200",
+    "/nothing, none, 404",
+    CLUSTERS + ", nobody-token, 403",
+    CLUSTERS + ", admin-token, 405"
+  })
+  void theResponseToHeadHasNoBodyOverHttp2(String path, String token, int code) {
+    try (GatewayClient client = GatewayClient.overHttp2("https://127.0.0.1:" + url.getPort())) {
+      WholeAnswer answer = client.head(path, "Bearer " + token);
+
+      assertThat(answer.body().toString()).isEmpty();
+      assertThat(answer.code()).isEqualTo(code);
+    }
+  }
+
+  @Test
+  void theMonitoringTokenReadsTheMetricsOfEachProcessAndNothingElse() {
+    for (String path :
+        List.of(
+            "/q/metrics",
+            "/q/health",
+            "/q/health/well",
+            "/q/info",
+            "/q/targets",
+            "/q/targets/bridge-svc",
+            "/page/../q/metrics",
+            "/q/health/ready/../well")) {
+      as("nobody-token").noFilters().get(path).then().statusCode(401);
+    }
+    as(MONITORING).get(CLUSTERS).then().statusCode(401);
+    as(MONITORING)
+        .get("/q/targets")
+        .then()
+        .body(
+            "labels.capi_service",
+            equalTo(
+                List.of("gateway", "bridge-svc", "bridge-svc", "cluster-svc", "controlplane-svc")))
+        .body("[1].targets[0]", equalTo("127.0.0.1:" + url.getPort()))
+        .body("[1].labels.__metrics_path__", equalTo("/q/targets/bridge-svc"));
+    as(MONITORING).get("/q/metrics").then().body(containsString("capi_health_troubles"));
+    as(MONITORING).get("/q/targets/bridge-svc").then().body(equalTo("/q/metrics with a token"));
+    as(MONITORING).get("/q/targets/bridge-svc-2").then().statusCode(503);
+  }
+
+  @Test
+  void aNodeDownloadsItsSnapshotThroughTheGateway() {
+    as("")
+        .noFilters()
+        .get("/restores/default/store/copy")
+        .then()
+        .statusCode(200)
+        .body(equalTo("/default/store/copy"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "127.0.0.1, , CN=loopback",
+    "127.0.0.1, localhost, CN=loopback",
+    "127.0.0.1, capi.example.com, CN=gateway",
+    "127.0.0.9, , CN=gateway"
+  })
+  void onlyCallersOfLoopbackGetTheLoopbackCertificate(String from, String name, String subject)
+      throws IOException {
+    SSLContext tls =
+        Tls.context(
+            Files.readString(folder.resolve("own/ca.crt")),
+            Files.readString(folder.resolve("own/admin.crt")),
+            Files.readString(folder.resolve("own/admin.key")));
+    try (SSLSocket socket =
+        (SSLSocket)
+            tls.getSocketFactory()
+                .createSocket("127.0.0.1", url.getPort(), InetAddress.getByName(from), 0)) {
+      SSLParameters parameters = socket.getSSLParameters();
+      parameters.setServerNames(name == null ? List.of() : List.of(new SNIHostName(name)));
+      socket.setSSLParameters(parameters);
+
+      assertThat(socket.getSession().getPeerPrincipal().getName()).isEqualTo(subject);
+    }
+  }
+
   private RequestSpecification as(String token) {
     return given()
         .filter(
@@ -197,6 +299,7 @@ class GatewayServiceTest {
     private HostServer host;
     private ApiServer clusters;
     private ApiServer secrets;
+    private HttpServer echo;
 
     @Override
     public Map<String, String> start() {
@@ -234,10 +337,40 @@ class GatewayServiceTest {
         settings.put("capi.host.enabled", "true");
         settings.put("capi.host.url", host.settings().url().toString());
         settings.put("capi.host.token-file", host.settings().tokenFile().toString());
+        own.issue("loopback", "CN=loopback");
+        settings.put(
+            "capi.gateway.loopback.certificate", folder.resolve("own/loopback.crt").toString());
+        settings.put("capi.gateway.loopback.key", folder.resolve("own/loopback.key").toString());
+        settings.put(
+            "capi.monitoring.token-file",
+            Files.writeString(folder.resolve("monitoring"), MONITORING).toString());
+        int port = startEcho();
+        settings.put("capi.gateway.restore-port", Integer.toString(port));
+        settings.put(
+            "capi.services.bridge.url",
+            "http://127.0.0.1:%d,http://127.0.0.1:%d".formatted(port, Ports.free()));
         return settings;
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
+    }
+
+    /** An internal port that tells what it was asked for. */
+    private int startEcho() throws IOException {
+      echo = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+      echo.createContext(
+          "/",
+          call -> {
+            String login =
+                call.getRequestHeaders().containsKey("Authorization") ? " with a token" : "";
+            call.getResponseHeaders().set("Content-Type", "text/plain");
+            call.sendResponseHeaders(200, 0);
+            call.getResponseBody()
+                .write((call.getRequestURI() + login).getBytes(StandardCharsets.UTF_8));
+            call.close();
+          });
+      echo.start();
+      return echo.getAddress().getPort();
     }
 
     private static TestCertificates authority(Path folder, String name) throws IOException {
@@ -249,6 +382,7 @@ class GatewayServiceTest {
       host.close();
       clusters.close();
       secrets.close();
+      echo.stop(0);
     }
   }
 }

@@ -26,16 +26,22 @@ public record SignInSettings(
    * @throws IllegalStateException with the key that is wrong
    */
   public SignInSettings {
-    url = url.map(text -> text.replaceFirst("/$", ""));
-    if (url.isPresent() && !url.get().matches("https://[^/?#@\\s]+")) {
-      throw new IllegalStateException(
-          "capi.page.url: wanted https://HOST or https://HOST:PORT, found \"" + url.get() + "\"");
-    }
+    url = url.map(text -> parseUrl("capi.page.url", text));
     if (sessionLife.compareTo(Duration.ofMinutes(1)) < 0) {
       throw new IllegalStateException(
           "capi.page.session-life: wanted a minute or more, found " + sessionLife);
     }
     clientSecretFile.ifPresent(SignInSettings::readSecret);
+  }
+
+  /** The URL of a setting, without a final slash. */
+  public static String parseUrl(String key, String text) {
+    String url = text.replaceFirst("/$", "");
+    if (!url.matches("https://[^/?#@\\s]+")) {
+      throw new IllegalStateException(
+          key + ": wanted https://HOST or https://HOST:PORT, found \"" + url + "\"");
+    }
+    return url;
   }
 
   /** Reads the file each time, since the secret may be renewed. Blocks. */

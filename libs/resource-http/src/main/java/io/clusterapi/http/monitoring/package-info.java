@@ -1,0 +1,2 @@
+/** Authentication for the metrics and health details of a process. */
+package io.clusterapi.http.monitoring;
