@@ -1,8 +1,9 @@
 package io.clusterapi.embedded;
 
+import io.clusterapi.certificates.PrivateFiles;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,7 +19,8 @@ import java.util.Set;
  * A real Kafka broker (KRaft, broker and controller in one) in a JVM of its own.
  *
  * <p>The data folder is formatted when it is new and continued when it is not. The data survives a
- * kill. A power cut may lose the records of the last two seconds.
+ * kill. A power cut may lose the records of the last two seconds, unless the properties flush each
+ * write.
  */
 public final class EmbeddedKafka extends EmbeddedServer {
   private static final Duration START = Duration.ofSeconds(90);
@@ -168,10 +170,15 @@ public final class EmbeddedKafka extends EmbeddedServer {
 
   private static Properties properties(KafkaSettings settings, int port) {
     Set<Integer> ports = new LinkedHashSet<>(Set.of(port));
-    while (ports.size() < 3) {
+    settings
+        .security()
+        .flatMap(BrokerSecurity::external)
+        .ifPresent(listener -> ports.add(listener.port()));
+    int given = ports.size();
+    while (ports.size() < given + 2) {
       ports.add(Ports.free());
     }
-    Iterator<Integer> own = ports.stream().skip(1).iterator();
+    Iterator<Integer> own = ports.stream().skip(given).iterator();
     int controller = own.next();
     String clients = "CLIENTS://127.0.0.1:" + port;
     // If clients must authenticate, the broker gets a separate internal listener.
@@ -220,6 +227,7 @@ public final class EmbeddedKafka extends EmbeddedServer {
             Map.entry("log.cleaner.dedupe.buffer.size", "8388608"));
     Properties properties = new Properties();
     properties.putAll(keys);
+    settings.security().ifPresent(security -> security.applyTo(properties));
     properties.putAll(settings.properties());
     properties.putAll(settings.clients().properties());
     settings
@@ -232,9 +240,9 @@ public final class EmbeddedKafka extends EmbeddedServer {
   private static void write(Path file, Properties properties) {
     try {
       Files.createDirectories(file.getParent());
-      try (Writer writer = Files.newBufferedWriter(file)) {
-        properties.store(writer, "Written at each start of the broker");
-      }
+      StringWriter text = new StringWriter();
+      properties.store(text, "Written at each start of the broker");
+      PrivateFiles.write(file, text.toString());
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot write " + file, e);
     }

@@ -10,10 +10,14 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
@@ -23,13 +27,20 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /**
- * The broker's program: Kafka's jars, which travel inside this module, and our main class, unpacked
- * as jars because class-data archives accept nothing else on a class path.
+ * The broker's program: Kafka's jars, which travel inside this module, and our own classes,
+ * unpacked as jars because class-data archives accept nothing else on a class path.
  */
 final class KafkaProgram {
   static final String MAIN = "io.clusterapi.embedded.broker.BrokerProcess";
   private static final String LIBRARY = "kafka-lib/";
   private static final String MAIN_FILE = MAIN.replace('.', '/') + ".class";
+
+  /** One class of each package that the broker's JVM needs. */
+  private static final List<String> OWN_PACKAGES =
+      List.of(
+          MAIN_FILE,
+          "io/clusterapi/certificates/Pem.class",
+          "io/clusterapi/failure/PlainWords.class");
 
   private KafkaProgram() {}
 
@@ -41,7 +52,8 @@ final class KafkaProgram {
       sources.forEach(
           (name, source) ->
               digest.update((name + source.size + ";").getBytes(StandardCharsets.UTF_8)));
-      digest.update(mainClass());
+      Map<String, byte[]> own = ownClasses();
+      own.values().forEach(digest::update);
       return CacheFolder.filled(
           cache,
           "kafka-%08x".formatted(digest.getValue()),
@@ -51,7 +63,7 @@ final class KafkaProgram {
                 Files.copy(in, folder.resolve(source.getKey()));
               }
             }
-            writeMainJar(folder.resolve("broker.jar"));
+            writeMainJar(folder.resolve("broker.jar"), own);
           });
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot read Kafka's jars from this program", e);
@@ -83,7 +95,7 @@ final class KafkaProgram {
 
   private static TreeMap<String, Source> sources() throws IOException {
     TreeMap<String, Source> sources = new TreeMap<>();
-    URL main = mainUrl();
+    URL main = locate(MAIN_FILE);
     if (main.getProtocol().equals("jar")) {
       JarURLConnection connection = (JarURLConnection) main.openConnection();
       URL jar = connection.getJarFileURL();
@@ -116,26 +128,48 @@ final class KafkaProgram {
     return sources;
   }
 
-  private static void writeMainJar(Path jar) throws IOException {
+  private static void writeMainJar(Path jar, Map<String, byte[]> classes) throws IOException {
     try (OutputStream out = Files.newOutputStream(jar);
         JarOutputStream entries = new JarOutputStream(out)) {
-      entries.putNextEntry(new JarEntry(MAIN_FILE));
-      entries.write(mainClass());
-      entries.closeEntry();
+      for (var file : classes.entrySet()) {
+        entries.putNextEntry(new JarEntry(file.getKey()));
+        entries.write(file.getValue());
+        entries.closeEntry();
+      }
     }
   }
 
-  private static byte[] mainClass() throws IOException {
-    try (InputStream in = mainUrl().openStream()) {
-      return in.readAllBytes();
+  private static Map<String, byte[]> ownClasses() throws IOException {
+    Map<String, byte[]> classes = new TreeMap<>();
+    for (String member : OWN_PACKAGES) {
+      URL url = locate(member);
+      String name = member.substring(0, member.lastIndexOf('/') + 1);
+      if (url.getProtocol().equals("jar")) {
+        URL jar = ((JarURLConnection) url.openConnection()).getJarFileURL();
+        try (FileSystem content = FileSystems.newFileSystem(Path.of(toUri(jar)))) {
+          readPackage(content.getPath(name), name, classes);
+        }
+      } else {
+        readPackage(Path.of(toUri(url)).getParent(), name, classes);
+      }
+    }
+    return classes;
+  }
+
+  private static void readPackage(Path directory, String name, Map<String, byte[]> classes)
+      throws IOException {
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.class")) {
+      for (Path file : files) {
+        classes.put(name + file.getFileName(), Files.readAllBytes(file));
+      }
     }
   }
 
-  private static URL mainUrl() throws IOException {
-    // Finds the class by name, because loading it would need Kafka's classes in this JVM.
-    URL url = KafkaProgram.class.getClassLoader().getResource(MAIN_FILE);
+  private static URL locate(String classFile) throws IOException {
+    // Finds the class by name, because loading it may need Kafka's classes in this JVM.
+    URL url = KafkaProgram.class.getClassLoader().getResource(classFile);
     if (url == null) {
-      throw new IOException(MAIN_FILE + " is not on the class path");
+      throw new IOException(classFile + " is not on the class path");
     }
     return url;
   }

@@ -3,6 +3,7 @@ package io.clusterapi.embedded;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * How to run the broker.
@@ -14,6 +15,7 @@ import java.util.Map;
  * @param port the port to serve, 0 for any free one
  * @param portSetting the key with which a user chooses another port, empty when there is none
  * @param clients how clients reach the broker
+ * @param security logins and ACLs on all listeners, instead of {@code clients}
  * @param properties the broker's properties that differ from those of a single broker
  * @param heapMegabytes the JVM's largest heap
  * @param compiler the JVM's highest compiler tier
@@ -28,6 +30,7 @@ public record KafkaSettings(
     int port,
     String portSetting,
     ClientListener clients,
+    Optional<BrokerSecurity> security,
     Map<String, String> properties,
     int heapMegabytes,
     CompilerTier compiler,
@@ -45,6 +48,7 @@ public record KafkaSettings(
         0,
         "",
         ClientListener.PLAINTEXT,
+        Optional.empty(),
         Map.of(),
         256,
         CompilerTier.C1,

@@ -116,7 +116,7 @@ public final class PemFiles {
     }
   }
 
-  static WrongSetting unreadable(String setting, Path file, IOException failure) {
+  public static WrongSetting unreadable(String setting, Path file, IOException failure) {
     String why =
         Files.notExists(file)
             ? "there is no such file"

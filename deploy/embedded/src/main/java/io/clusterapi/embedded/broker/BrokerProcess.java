@@ -1,5 +1,6 @@
 package io.clusterapi.embedded.broker;
 
+import io.clusterapi.certificates.PrivateFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -50,8 +51,7 @@ public final class BrokerProcess implements CreateTopicPolicy {
 
   /**
    * Keeps a client's first record from creating one of the project's topics with the broker's
-   * defaults. Other topics are still created that way. The policy is here because only this class
-   * travels with the broker.
+   * defaults. Other topics are still created that way.
    */
   @Override
   public void validate(RequestMetadata request) {
@@ -153,6 +153,8 @@ public final class BrokerProcess implements CreateTopicPolicy {
           .setReleaseVersion(MetadataVersion.latestProduction())
           .setPrintStream(print)
           .run();
+      // Kafka does not flush bootstrap.checkpoint, and cannot start with an empty one.
+      PrivateFiles.sync(Path.of(folder));
     } catch (IOException e) {
       throw new IOException(
           "Cannot format " + folder + ": " + said.toString(StandardCharsets.UTF_8), e);
