@@ -5,6 +5,20 @@ Local stack:
     meaning: The state folder.
   capi.local.port-offset: 'Added to each port that is not set: `100` lets a second stack run on the machine.'
   capi.local.<part>.port: Port of a part of the stack.
+  capi.local.secure:
+    default: '`false`; always `true` on an installation'
+    meaning: Whether the embedded broker, the metrics and the simulator [require credentials](../guide/external-access.md#listeners).
+  capi.local.kafka.external-address: '`HOST:PORT` at which [topic users](../guide/topic-users.md) on other hosts reach the embedded broker, with TLS.'
+  capi.local.kafka.flush-each-write:
+    default: '`false`; `true` on an installation'
+    meaning: Whether the embedded broker writes each record to the disk before it acknowledges it. Otherwise a power cut can lose two seconds.
+  capi.local.restore.port:
+    default: '`18090`'
+    meaning: The loopback port at which controlplane-svc serves etcd snapshots to the gateway, with `capi.external-url`.
+  capi.external-proxy:
+    default: '`none`'
+    meaning: 'Where a [reverse proxy](../guide/external-access.md#behind-a-reverse-proxy) terminates TLS for `capi.external-url`: `none`, `local` or `remote`.'
+  capi.external-ca-file: PEM file with the CA of your own certificate or your proxy's, for kubeconfigs and client settings.
   capi.local.start-timeout: Seconds that a starting process may be idle; a busy one gets ten times as long.
   capi.local.heap: Largest heap of a service, MB; enough for some 300 small clusters. An installation [computes its default](../guide/installation.md#memory).
   capi.local.kafka.heap: Largest heap of the embedded broker, MB. An installation computes its default.

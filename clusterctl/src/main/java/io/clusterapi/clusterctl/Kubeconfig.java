@@ -44,6 +44,20 @@ public record Kubeconfig(
     Optional<Impersonation> impersonation,
     Optional<CredentialPlugin> plugin) {
 
+  /**
+   * Added to a context's name, it names the context with the same API's address for other hosts.
+   */
+  public static final String EXTERNAL_SUFFIX = "/external-url";
+
+  /** The context with the address and the CA for other hosts; this one if the file has none. */
+  public Kubeconfig forOtherHosts() {
+    String external = context + EXTERNAL_SUFFIX;
+    return Files.isRegularFile(file)
+            && parse(file).value().path("contexts").findValuesAsText("name").contains(external)
+        ? read(file, Optional.of(external))
+        : this;
+  }
+
   /** The credential to send at this time. */
   Credential credential(Instant now) {
     return plugin.isEmpty() || stored.token().isPresent()

@@ -89,6 +89,17 @@ public final class EmbeddedKafka extends EmbeddedServer {
         settings.endsWithThisJvm());
   }
 
+  /** Whether the broker of that directory was last started with {@link BrokerSecurity}. */
+  public static boolean requiresLogin(Path folder) {
+    Path file = folder.resolve("server.properties");
+    try {
+      return Files.exists(file)
+          && Files.readAllLines(file).stream().anyMatch(line -> line.startsWith("super.users="));
+    } catch (IOException e) {
+      throw new UncheckedIOException("Cannot read " + file, e);
+    }
+  }
+
   private static Path readyFile(KafkaSettings settings) {
     return settings.folder().resolve("ready");
   }

@@ -6,7 +6,9 @@ import io.clusterapi.failure.PlainWords;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
@@ -48,10 +50,17 @@ final class Health implements BooleanSupplier {
   }
 
   /** Why a service is not healthy; empty if it is, or is of a release that does not say. */
-  List<String> troubles() {
+  List<String> troubles(Optional<Path> tokenFile) {
     try {
       HttpURLConnection connection = connect(address.resolve("/q/health/well"));
       try {
+        tokenFile
+            .flatMap(file -> ManagementPki.secret(file).lines().findFirst())
+            .ifPresent(token -> connection.setRequestProperty("Authorization", "Bearer " + token));
+        if (connection.getResponseCode() == HttpURLConnection.HTTP_UNAUTHORIZED) {
+          return List.of(
+              "The service rejects the state directory's internal token, so its health is unknown.");
+        }
         if (connection.getResponseCode() != HttpURLConnection.HTTP_UNAVAILABLE) {
           return List.of();
         }

@@ -1,5 +1,6 @@
 package io.clusterapi.local;
 
+import io.clusterapi.local.access.AccessSettings;
 import io.clusterapi.local.settings.SettingCatalog;
 import io.clusterapi.local.settings.SettingsFile;
 import io.clusterapi.model.ProviderCatalog;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The user's settings of the local stack: the keys {@code capi.local.*} of {@code capi.properties}
@@ -74,12 +76,18 @@ public record LocalSettings(
     Map<Component, Integer> ports = new TreeMap<>();
     for (Component component : Component.values()) {
       int standard = component.defaultPort() + offset;
+      if (component == Component.GATEWAY) {
+        standard = AccessSettings.read(value).gatewayPort().orElse(standard);
+      }
       ports.put(component, number(value, component.portSetting(), standard, 1, 65_535));
     }
     Map<String, String> handedOn = new TreeMap<>();
     properties.keySet().stream()
         .filter(key -> SettingCatalog.isPassedOn(key) && !key.startsWith(PREFIX))
         .forEach(key -> handedOn.put(key, properties.get(key)));
+    Stream.of(AccessSettings.URL, AccessSettings.PROXY, AccessSettings.CA_FILE)
+        .filter(key -> value.apply(key) != null)
+        .forEach(key -> handedOn.put(key, value.apply(key)));
     String state = value.apply(PREFIX + "state");
     return new LocalSettings(
         state == null ? StateFolder.standard(project) : project.resolve(state),

@@ -7,6 +7,7 @@ import io.clusterapi.embedded.Ports;
 import io.clusterapi.embedded.ProcessRecord;
 import io.clusterapi.embedded.Running;
 import io.clusterapi.embedded.StartException;
+import io.clusterapi.local.access.AccessSettings;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -77,7 +78,7 @@ public final class LocalStack implements AutoCloseable {
   /** Starts a stack whose components the launcher runs, instead of the built programs. */
   public static LocalStack start(Options options, Launcher launcher) {
     LocalStack stack = new LocalStack(options, StackListener.NONE, Optional.of(launcher));
-    stack.pki.ensure(stack.port(Component.GATEWAY), Instant.now());
+    stack.pki.ensure(options, Instant.now());
     stack.startAll(options.components(), Together::allOrNone);
     return stack;
   }
@@ -99,7 +100,7 @@ public final class LocalStack implements AutoCloseable {
       records.stop(changed, listener);
       missing.addAll(changed);
       stack.requireProgramsAndPorts(missing);
-      stack.pki.ensure(stack.port(Component.GATEWAY), Instant.now());
+      stack.pki.ensure(options, Instant.now());
       stack.startAll(missing, Together::all);
       FurtherReplicas.startMissing(options.components(), stack.options);
     }
@@ -118,7 +119,7 @@ public final class LocalStack implements AutoCloseable {
   private void startOrNone(Set<Component> components) {
     requireProgramsAndPorts(components);
     finishTraining();
-    pki.ensure(port(Component.GATEWAY), Instant.now());
+    pki.ensure(options, Instant.now());
     try {
       startAll(components, Together::allOrNone);
       FurtherReplicas.startMissing(components, options);
@@ -159,6 +160,23 @@ public final class LocalStack implements AutoCloseable {
 
   // Before any start: the reason is clearer than after stopping half a stack.
   private void requireProgramsAndPorts(Set<Component> components) {
+    if (components.contains(Component.GATEWAY)) {
+      new GatewayAccess(options).checkCertificate(Instant.now());
+    }
+    if (components.contains(Component.KAFKA)) {
+      options
+          .access()
+          .kafkaAddress()
+          .ifPresent(
+              address -> Ports.require(address.getPort(), "Kafka", AccessSettings.KAFKA_ADDRESS));
+    }
+    if (components.contains(Component.CONTROL_PLANE)) {
+      new GatewayAccess(options)
+          .restorePort()
+          .ifPresent(
+              port ->
+                  Ports.require(port, Component.CONTROL_PLANE.id(), GatewayAccess.RESTORE_PORT));
+    }
     for (Component component : components) {
       if (component.role() != Component.Role.BASE) {
         Program.of(component, options).requireBuilt();

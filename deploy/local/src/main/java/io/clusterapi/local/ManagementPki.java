@@ -1,19 +1,20 @@
 package io.clusterapi.local;
 
-import static io.clusterapi.certificates.ManagementCertificates.base64;
-
 import io.clusterapi.certificates.ManagementCertificates;
 import io.clusterapi.certificates.PemException;
+import io.clusterapi.local.access.AccessSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -58,9 +59,41 @@ public record ManagementPki(StateFolder state) {
    * @param now the time, for validity
    */
   public void ensure(int gatewayPort, Instant now) {
+    ensure(gatewayPort, List.of(), Optional.empty(), now);
+  }
+
+  /** The same for a stack that may have external names, or be closed to other local users. */
+  public void ensure(Options options, Instant now) {
+    AccessSettings access = options.access();
+    ensure(
+        options.ports().get(Component.GATEWAY),
+        access.externalHosts(),
+        access.externalUrl().map(url -> new GatewayAccess(options)),
+        now);
+    if (access.secure() || access.externalUrl().isPresent()) {
+      ensureSecret(state.monitoringToken(), () -> HexFormat.of().formatHex(random(24)) + "\n");
+    }
+    if (access.secure() && options.components().contains(Component.KAFKA)) {
+      ensureSecret(state.kafkaPassword(), () -> HexFormat.of().formatHex(random(24)));
+      List.of(state.data(Component.KAFKA), state.logs()).forEach(ManagementPki::restrictToOwner);
+    }
+  }
+
+  private static void restrictToOwner(Path directory) {
     try {
-      certificates().ensure(List.of(), now);
-      StateFolder.writePrivately(state.adminKubeconfig(), kubeconfig(gatewayPort));
+      Files.setPosixFilePermissions(
+          Files.createDirectories(directory), PosixFilePermissions.fromString("rwx------"));
+    } catch (IOException e) {
+      throw new UncheckedIOException("Cannot change the permissions of " + directory, e);
+    }
+  }
+
+  private void ensure(
+      int gatewayPort, List<String> externalHosts, Optional<GatewayAccess> external, Instant now) {
+    try {
+      certificates().ensure(externalHosts, now);
+      StateFolder.writePrivately(
+          state.adminKubeconfig(), AdminKubeconfig.forLoopback(this, gatewayPort, external));
       ensureSecret(state.internalToken(), () -> HexFormat.of().formatHex(random(32)) + "\n");
       ensureSecret(
           state.apiTokens(),
@@ -79,34 +112,6 @@ public record ManagementPki(StateFolder state) {
 
   private ManagementCertificates certificates() {
     return new ManagementCertificates(state.pki());
-  }
-
-  private String kubeconfig(int gatewayPort) throws IOException {
-    return """
-    apiVersion: v1
-    kind: Config
-    clusters:
-    - name: capi
-      cluster:
-        server: https://127.0.0.1:%d
-        certificate-authority-data: %s
-    users:
-    - name: admin
-      user:
-        client-certificate-data: %s
-        client-key-data: %s
-    contexts:
-    - name: admin@capi
-      context:
-        cluster: capi
-        user: admin
-    current-context: admin@capi
-    """
-        .formatted(
-            gatewayPort,
-            base64(authorityCertificate()),
-            base64(adminCertificate()),
-            base64(adminKey()));
   }
 
   private static void ensureSecret(Path file, Supplier<String> value) {

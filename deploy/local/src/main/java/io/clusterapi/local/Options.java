@@ -1,6 +1,7 @@
 package io.clusterapi.local;
 
 import io.clusterapi.embedded.Ports;
+import io.clusterapi.local.access.AccessSettings;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -186,6 +187,11 @@ public record Options(
    */
   String draft() {
     return endsWithThisJvm ? Long.toString(ProcessHandle.current().pid()) : "detached";
+  }
+
+  /** Who can reach the stack, and under which name. */
+  public AccessSettings access() {
+    return AccessSettings.read(key -> launcher.find(key).orElse(serviceSettings.get(key)));
   }
 
   /** Whether all clusters that the stack makes are simulated. */

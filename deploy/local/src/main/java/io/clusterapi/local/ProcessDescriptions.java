@@ -34,6 +34,8 @@ public record ProcessDescriptions(Options options) {
     return KafkaSettings.in(state.data(Component.KAFKA))
         .withFiles(state.log(Component.KAFKA), state.record(Component.KAFKA))
         .withCache(options.cache())
+        .withSecurity(new BrokerAccess(options).security())
+        .withProperties(new BrokerAccess(options).durability())
         .withHeapMegabytes(options.launcher().kafkaHeapMegabytes())
         .withCompiler(options.launcher().compiler())
         .withPort(port(Component.KAFKA), Component.KAFKA.portSetting())
@@ -85,6 +87,9 @@ public record ProcessDescriptions(Options options) {
       // Written again, since ports and programs may have changed.
       SimulatedImages.write(options);
       settings.put("capi.simulator.workload.images", options.state().simulatedImages().toString());
+    }
+    if (options.access().secure()) {
+      settings.put("capi.simulator.owner-only", "true");
     }
     settings.putAll(options.simulatorSettings());
     return settings;

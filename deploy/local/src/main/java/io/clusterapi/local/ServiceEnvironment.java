@@ -74,6 +74,8 @@ final class ServiceEnvironment {
       keys.put("capi.pki.management-directory", state.pki().toString());
       keys.putAll(SnapshotDefaults.of(options, System.getenv()));
     }
+    keys.putAll(new GatewayAccess(options).settings(service));
+    keys.putAll(new BrokerAccess(options).serviceSettings());
     keys.putAll(options.serviceSettings());
     if (service == Component.CLUSTER) {
       keys.putAll(AddonDefaults.of(options, System.getenv()));

@@ -29,7 +29,10 @@ public final class StackStatus {
 
   /** Why a running service is not healthy; empty if it is. */
   public static List<String> troubles(Component service, int port, ManagementPki pki) {
-    return Health.of(service, port, pki).troubles();
+    Optional<Path> token =
+        Optional.of(pki.state().internalToken())
+            .filter(file -> service.role() == Component.Role.SERVICE && Files.isReadable(file));
+    return Health.of(service, port, pki).troubles(token);
   }
 
   private static ComponentStatus one(

@@ -154,6 +154,16 @@ public record StateFolder(Path root) {
     return secrets().resolve("secrets.key");
   }
 
+  /** The password of the embedded broker's superuser. */
+  public Path kafkaPassword() {
+    return secrets().resolve("kafka-password");
+  }
+
+  /** The token for metrics and health details. */
+  public Path monitoringToken() {
+    return secrets().resolve("monitoring-token");
+  }
+
   /** The database user's password. */
   public Path postgresPassword() {
     return secrets().resolve("postgres-password");

@@ -73,8 +73,15 @@ final class GetAccount implements Runnable {
     if (role != null) {
       account.ensure(role);
     }
+    Kubeconfig external = own.forOtherHosts();
     JsonNode status = account.requestToken(seconds);
-    terminal.out().print(account.describe(own, Optional.ofNullable(server), status));
+    terminal
+        .out()
+        .print(
+            account.describe(
+                server == null || server.equals(external.server()) ? external : own,
+                Optional.ofNullable(server),
+                status));
     terminal.out().flush();
   }
 }

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -35,10 +34,6 @@ public record AccessSettings(
   public static final String CA_FILE = "capi.external-ca-file";
   public static final String SECURE = "capi.local.secure";
   public static final String KAFKA_ADDRESS = "capi.local.kafka.external-address";
-  public static final Set<String> KEYS = Set.of(URL, PROXY, CA_FILE, SECURE, KAFKA_ADDRESS);
-
-  /** The default of {@code ./capi up}. */
-  public static final AccessSettings OPEN_LOOPBACK = read(key -> null);
 
   /** Where a reverse proxy terminates the clients' TLS. */
   public enum ReverseProxy {

@@ -1,5 +1,7 @@
 package io.clusterapi.local.command;
 
+import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.local.BrokerAccess;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.FurtherReplicas;
 import io.clusterapi.local.LocalStack;
@@ -8,6 +10,7 @@ import io.clusterapi.local.Replica;
 import io.clusterapi.local.StackListener;
 import io.clusterapi.local.StackRecords;
 import io.clusterapi.local.Training;
+import io.clusterapi.local.access.AccessSettings;
 import io.clusterapi.local.terminal.StartProgress;
 import io.clusterapi.local.terminal.StopProgress;
 import io.clusterapi.local.terminal.Terminal;
@@ -66,6 +69,7 @@ final class BringUp {
   Optional<LocalStack> run() {
     StackRecords records = new StackRecords(options.state());
     Set<Component> running = records.running().keySet();
+    checkBroker(running.contains(Component.KAFKA));
     if (running.isEmpty()) {
       return Optional.of(start(records));
     }
@@ -77,6 +81,22 @@ final class BringUp {
       complete(running);
     }
     return Optional.empty();
+  }
+
+  private void checkBroker(boolean runs) {
+    BrokerAccess broker = new BrokerAccess(options);
+    boolean secure = options.access().secure();
+    if (runs && broker.requiresLogin() != secure) {
+      throw new Failure(
+          "%s is %s, but the running broker was started with %s."
+              .formatted(AccessSettings.SECURE, secure, !secure),
+          "To apply the setting, stop the stack first: ./capi down");
+    }
+    if (!secure && broker.isEmbedded() && !options.components().contains(Component.SIMULATOR)) {
+      terminal.line(
+          "warning: Every user of this machine can act as an administrator through the broker. To require logins, set %s=true in capi.properties, and restart the stack."
+              .formatted(AccessSettings.SECURE));
+    }
   }
 
   private void complete(Set<Component> running) {

@@ -7,6 +7,7 @@ import io.clusterapi.local.StateFolder;
 import io.clusterapi.local.install.Installation;
 import io.clusterapi.local.settings.SettingsFile;
 import io.clusterapi.local.terminal.Terminal;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine;
@@ -39,6 +40,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
       KubeconfigCommand.class,
       PageCommand.class,
       TokenCommand.class,
+      CaCommand.class,
+      TopicUserCommand.class,
+      PrometheusCommand.class,
       EventsCommand.class,
       LedgerCommand.class,
       DeadLetterCommand.class,
@@ -155,6 +159,16 @@ public final class Capi implements Runnable {
   /** The state folder of the user's stack. */
   StateFolder state() {
     return new StateFolder(settings().state());
+  }
+
+  /** The options of a stack that has been started before, and so has its keys. */
+  Options preparedOptions() {
+    if (!Files.exists(state().adminKubeconfig())) {
+      throw notRunning();
+    }
+    return installation()
+        .map(Installation::options)
+        .orElseGet(() -> Options.of(project, settings()));
   }
 
   /** The output for the user. */

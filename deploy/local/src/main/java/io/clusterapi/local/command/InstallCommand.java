@@ -3,6 +3,7 @@ package io.clusterapi.local.command;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.local.ProgramFiles;
 import io.clusterapi.local.StackRecords;
+import io.clusterapi.local.install.AccessSetup;
 import io.clusterapi.local.install.BackupSetup;
 import io.clusterapi.local.install.InstallPlan;
 import io.clusterapi.local.install.InstallPlanner;
@@ -81,6 +82,7 @@ final class InstallCommand implements Callable<Integer> {
     List<InstallStep> steps = new ArrayList<>();
     steps.add(new ServerChecks());
     steps.add(new SettingChecks());
+    steps.add(new AccessSetup());
     steps.add(new BackupSetup());
     return steps;
   }

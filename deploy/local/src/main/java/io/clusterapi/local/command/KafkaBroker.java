@@ -2,8 +2,10 @@ package io.clusterapi.local.command;
 
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.embedded.ProcessRecord;
+import io.clusterapi.local.BrokerAccess;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.LocalSettings;
+import io.clusterapi.local.Options;
 import io.clusterapi.local.StackRecords;
 import io.clusterapi.schemas.WrongSetting;
 import io.clusterapi.schemas.kafka.KafkaConnection;
@@ -40,8 +42,10 @@ final class KafkaBroker {
   private Map<String, String> client(Capi capi, String address) {
     String key = "capi.kafka.bootstrap-servers";
     if (servers == null) {
+      BrokerAccess embedded = new BrokerAccess(Options.of(capi.project(), capi.settings()));
+      Map<String, String> login = embedded.requiresLogin() ? embedded.login() : Map.of();
       return KafkaConnection.properties(
-          each -> each.equals(key) ? Optional.of(address) : Optional.empty());
+          each -> Optional.ofNullable(each.equals(key) ? address : login.get(each)));
     }
     Map<String, String> set = capi.settings().handedOn();
     try {

@@ -2,10 +2,12 @@ package io.clusterapi.local.command;
 
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.local.AdminKubeconfig;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.Options;
 import io.clusterapi.local.StackRecords;
 import io.clusterapi.local.cluster.ClusterKubeconfig;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -38,8 +40,23 @@ final class KubeconfigCommand implements Callable<Integer> {
       description = "The cluster's namespace (default: ${DEFAULT-VALUE}).")
   private String namespace;
 
+  @Option(
+      names = "--external",
+      description =
+          "Print the administrator's kubeconfig for other hosts (capi.external-url), instead of a path.")
+  private boolean external;
+
   @Override
-  public Integer call() {
+  public Integer call() throws IOException {
+    if (external && cluster != null) {
+      throw new Failure(
+          "--external is for the management API, and not for a cluster.",
+          "Use: clusterctl get kubeconfig " + cluster);
+    }
+    if (external) {
+      capi.terminal().line(AdminKubeconfig.forExternalUrl(capi.preparedOptions()).strip());
+      return 0;
+    }
     Path file = cluster == null ? management() : ofCluster();
     capi.terminal().line(file.toString());
     return 0;

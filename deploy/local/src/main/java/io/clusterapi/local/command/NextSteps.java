@@ -2,7 +2,7 @@ package io.clusterapi.local.command;
 
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
-import io.clusterapi.local.Component;
+import io.clusterapi.local.GatewayAccess;
 import io.clusterapi.local.Options;
 import io.clusterapi.local.terminal.ShellWord;
 import io.clusterapi.local.terminal.Terminal;
@@ -14,8 +14,7 @@ final class NextSteps {
 
   static void print(Terminal terminal, Options options) {
     terminal.line("");
-    terminal.line(
-        "Management API  https://127.0.0.1:%d".formatted(options.ports().get(Component.GATEWAY)));
+    terminal.line("Management API  " + new GatewayAccess(options).url());
     terminal.line(
         "Use kubectl     export KUBECONFIG=%s"
             .formatted(shown(options.project(), options.state().adminKubeconfig())));

@@ -7,6 +7,7 @@ import io.clusterapi.failure.PlainWords;
 import io.clusterapi.local.LocalSettings.InvalidSetting;
 import io.clusterapi.local.StateFolder;
 import io.clusterapi.model.manifest.ManifestInvalid;
+import io.clusterapi.schemas.WrongSetting;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -31,6 +32,7 @@ final class PlainErrors implements IExecutionExceptionHandler {
       err.println("error: " + known.text());
     } else if (failure instanceof StartException
         || failure instanceof InvalidSetting
+        || failure instanceof WrongSetting
         || failure instanceof TemplateError
         || failure instanceof ManifestInvalid) {
       err.println("error: " + failure.getMessage());

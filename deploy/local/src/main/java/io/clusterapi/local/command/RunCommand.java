@@ -103,7 +103,7 @@ final class RunCommand implements Callable<Integer> {
       }
     }
     InstallCommand.steps().forEach(step -> step.prepareState(options));
-    new ManagementPki(state).ensure(options.ports().get(Component.GATEWAY), Instant.now());
+    new ManagementPki(state).ensure(options, Instant.now());
     StoredCloudChoice.of(options).forRestart(CloudChoice.of(options));
   }
 }

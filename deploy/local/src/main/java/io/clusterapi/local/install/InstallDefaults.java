@@ -1,6 +1,8 @@
 package io.clusterapi.local.install;
 
+import io.clusterapi.local.BrokerAccess;
 import io.clusterapi.local.LauncherSettings;
+import io.clusterapi.local.access.AccessSettings;
 import io.clusterapi.local.settings.SettingCatalog;
 import io.clusterapi.local.settings.SettingType;
 import java.util.Map;
@@ -19,6 +21,8 @@ final class InstallDefaults {
   /** The operator's settings, completed with the defaults. */
   static Map<String, String> complete(Map<String, String> chosen, InstallLayout layout) {
     Map<String, String> settings = new TreeMap<>();
+    settings.put(AccessSettings.SECURE, "true");
+    settings.put(BrokerAccess.FLUSH, "true");
     // The journal rotates the logs.
     settings.put("capi.log.rotated-directory", "");
     boolean bucket = !chosen.getOrDefault("capi.backup.s3.bucket", "").isBlank();

@@ -8,6 +8,7 @@ import io.clusterapi.embedded.ProcessIdentity;
 import io.clusterapi.embedded.ProcessRecord;
 import io.clusterapi.embedded.StartException;
 import io.clusterapi.local.Component;
+import io.clusterapi.local.LauncherSettings;
 import io.clusterapi.local.LocalStack;
 import io.clusterapi.local.Options;
 import io.clusterapi.local.StackListener;
@@ -21,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
@@ -54,7 +56,11 @@ class BringUpTest {
   void aRunningStackStaysUnchanged() {
     LocalStack first = bringUp().orElseThrow();
     assertThat(bringUp()).isEmpty();
-    assertThat(said.toString(StandardCharsets.UTF_8)).contains("The stack runs already.");
+    assertThat(said.toString(StandardCharsets.UTF_8))
+        .contains("The stack runs already.", "set capi.local.secure=true");
+    options = options.withLauncher(new LauncherSettings(Map.of("capi.local.secure", "true")));
+    assertThatThrownBy(this::bringUp)
+        .hasMessageContaining("the running broker was started with false");
     assertThat(first.isAlive(Component.KAFKA)).isTrue();
   }
 

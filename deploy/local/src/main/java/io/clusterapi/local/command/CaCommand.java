@@ -1,0 +1,43 @@
+package io.clusterapi.local.command;
+
+import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.local.BrokerAccess;
+import io.clusterapi.local.GatewayAccess;
+import io.clusterapi.local.Options;
+import io.clusterapi.local.access.AccessSettings;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
+
+@Command(
+    name = "ca",
+    description = "Prints the CA certificate that clients of the API must trust.",
+    mixinStandardHelpOptions = true)
+final class CaCommand implements Runnable {
+  @ParentCommand private Capi capi;
+
+  @Option(names = "--topics", description = "The CA for clients of the topics instead.")
+  private boolean topics;
+
+  @Override
+  public void run() {
+    Options options = capi.preparedOptions();
+    if (topics && options.access().kafkaAddress().isEmpty()) {
+      throw new Failure(
+          "The topics are not open to other hosts.",
+          "Set %s to HOST:PORT.".formatted(AccessSettings.KAFKA_ADDRESS));
+    }
+    Optional<String> ca =
+        topics ? new BrokerAccess(options).endpoint().ca() : new GatewayAccess(options).clientCa();
+    capi.terminal()
+        .line(
+            ca.orElseThrow(
+                    () ->
+                        new Failure(
+                            "The CA of your certificate is not known here, so clients use their own trust store.",
+                            "If it is a private CA, name its file in %s."
+                                .formatted(AccessSettings.CA_FILE)))
+                .strip());
+  }
+}
