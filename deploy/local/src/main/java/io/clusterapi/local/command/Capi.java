@@ -3,6 +3,7 @@ package io.clusterapi.local.command;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.command.Clusterctl;
 import io.clusterapi.local.LocalSettings;
+import io.clusterapi.local.Options;
 import io.clusterapi.local.StateFolder;
 import io.clusterapi.local.install.Installation;
 import io.clusterapi.local.settings.SettingsFile;
