@@ -294,4 +294,11 @@ class ClientRequestsTest {
       assertThat(http2.get(clusters).response().getHeader("Transfer-Encoding")).isNull();
     }
   }
+
+  @Test
+  void aPingByHeadGetsNoBodyOverHttp2() {
+    try (GatewayClient flux = GatewayClient.overHttp2(gateway.url())) {
+      assertThat(flux.head("/livez/ping", null).body().toString()).isEmpty();
+    }
+  }
 }
