@@ -1,12 +1,16 @@
 package io.clusterapi.simulator.machine;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * Boots one machine from its user data as cloud-init does: parts in order, then all boot commands,
@@ -65,21 +69,15 @@ final class CloudInit {
       log.accept("cloud-init: ERROR: " + e.getMessage());
     }
     List<Step> steps = new ArrayList<>();
-    for (CloudConfig config : configs) {
-      config.bootCommands().forEach(command -> steps.add(() -> run("bootcmd", command)));
-    }
+    List<?> early = configs.stream().flatMap(config -> config.bootCommands().stream()).toList();
+    steps.addAll(asOneScript("bootcmd", early, result -> {}));
     for (CloudConfig config : configs) {
       steps.add(() -> writeFiles(config));
     }
     List<?> commands = configs.stream().flatMap(config -> config.runCommands().stream()).toList();
-    for (int i = 0; i < commands.size(); i++) {
-      Object command = commands.get(i);
-      boolean last = i == commands.size() - 1;
-      steps.add(
-          () -> run("runcmd", command).thenApply(result -> last ? endRuncmd(result) : result));
-    }
+    steps.addAll(asOneScript("runcmd", commands, this::endRuncmd));
     for (String script : scripts) {
-      steps.add(() -> run("script", script));
+      steps.add(() -> run("script", script, new HashMap<>()));
     }
     if (!nodeConfigs.isEmpty()) {
       steps.add(this::runNodeadm);
@@ -104,11 +102,34 @@ final class CloudInit {
             });
   }
 
-  private CommandResult endRuncmd(CommandResult last) {
+  /** The commands of a section share their variables, and an exit skips the remaining ones. */
+  private List<Step> asOneScript(String section, List<?> commands, Consumer<CommandResult> atEnd) {
+    Map<String, String> variables = new HashMap<>();
+    AtomicBoolean ended = new AtomicBoolean();
+    List<Step> steps = new ArrayList<>();
+    for (Object command : commands) {
+      boolean last = steps.size() == commands.size() - 1;
+      UnaryOperator<CommandResult> noteEnd =
+          result -> {
+            if (last || result.exited()) {
+              ended.set(true);
+              atEnd.accept(result);
+            }
+            return result;
+          };
+      steps.add(
+          () ->
+              ended.get()
+                  ? CompletableFuture.completedFuture(CommandResult.success(""))
+                  : run(section, command, variables).thenApply(noteEnd));
+    }
+    return steps;
+  }
+
+  private void endRuncmd(CommandResult last) {
     if (!last.succeeded()) {
       log.accept(RUNCMD_FAILED);
     }
-    return last;
   }
 
   private interface Step {
@@ -189,9 +210,12 @@ final class CloudInit {
   }
 
   @SuppressWarnings("unchecked")
-  private CompletionStage<CommandResult> run(String section, Object command) {
+  private CompletionStage<CommandResult> run(
+      String section, Object command, Map<String, String> variables) {
     CompletionStage<CommandResult> running =
-        command instanceof String text ? shell.script(text) : shell.command((List<String>) command);
+        command instanceof String text
+            ? shell.script(text, variables)
+            : shell.command((List<String>) command);
     return running.thenApply(
         result -> {
           if (!result.succeeded()) {

@@ -90,6 +90,7 @@ final class ScriptRun {
   private String options = "";
   private List<Step> atExit = List.of();
   private int substitutionCode;
+  private boolean exited;
 
   /**
    * @param strict whether {@code set} and {@code trap} take effect
@@ -116,7 +117,7 @@ final class ScriptRun {
     Frame frame = new Frame(arguments, new byte[0], new ByteArrayOutputStream(), false, 0);
     return untilExit(script, frame)
         .thenCompose(code -> untilExit(atExit, frame).thenApply(trapped -> code))
-        .thenApply(code -> new CommandResult(code, frame.output().toString(UTF_8)));
+        .thenApply(code -> new CommandResult(code, frame.output().toString(UTF_8), exited));
   }
 
   private CompletionStage<Integer> untilExit(List<Step> steps, Frame frame) {
@@ -125,6 +126,7 @@ final class ScriptRun {
         .exceptionally(
             failure -> {
               if (failure.getCause() instanceof Exit exit) {
+                exited = true;
                 return exit.code;
               }
               throw new CompletionException(failure.getCause());

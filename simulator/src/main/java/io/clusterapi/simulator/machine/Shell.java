@@ -66,7 +66,11 @@ final class Shell {
 
   /** Runs one command given as its arguments. */
   CompletionStage<CommandResult> command(List<String> arguments) {
-    return execute(arguments, 0);
+    // An exit in a script that the command starts ends only that script.
+    return arguments.get(0).equals("exit")
+        ? script(String.join(" ", arguments))
+        : execute(arguments, 0)
+            .thenApply(result -> new CommandResult(result.exitCode(), result.output()));
   }
 
   private CompletionStage<CommandResult> script(String text, int depth) {

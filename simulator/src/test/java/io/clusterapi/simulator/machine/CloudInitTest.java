@@ -6,6 +6,8 @@ import io.clusterapi.simulator.RecordingKubeadm;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -206,5 +208,31 @@ class CloudInitTest {
     boot(
         "#cloud-config\nruncmd:\n- kubeadm join 127.64.0.1:6443 --token abcdef.0123456789abcdef\n");
     assertThat(log).contains("+ kubeadm join 127.64.0.1:6443 --token ***");
+  }
+
+  @Test
+  void anExitEndsAllOfRuncmd() throws IOException {
+    String reported =
+        Files.readString(
+            Path.of("../e2e/src/test/resources/reported/managed/simulator-exit-ignored.yaml"));
+    String before = reported.replaceFirst("(?s).*preKubeadmCommands: \\[(.*?)].*", "$1");
+    boot("#cloud-config\nruncmd: [" + before + ", kubeadm init]");
+
+    assertThat(kubeadm.events).isEmpty();
+    assertThat(log).contains(CloudInit.RUNCMD_FAILED);
+  }
+
+  @Test
+  void anExitEndsOnlyItsOwnScript() {
+    boot(
+        """
+        #cloud-config
+        bootcmd: [[exit, '1'], touch /skipped]
+        runcmd: ["sh -c 'exit 1'", 'false', FILE=/ran, touch $FILE, 'if test -f /ran; then exit 0; fi', touch /skipped]
+        """);
+
+    assertThat(machine.files().exists("/ran")).isTrue();
+    assertThat(machine.files().exists("/skipped")).isFalse();
+    assertThat(log).doesNotContain(CloudInit.RUNCMD_FAILED);
   }
 }
