@@ -7,6 +7,11 @@ import static io.clusterapi.model.admission.Objects.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.manifest.Limits;
+import io.clusterapi.model.manifest.Manifests;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -111,5 +116,18 @@ class AddonAndCoreRulesTest {
         .containsExactly("binaryData[key]: Invalid value: data has the same key");
     assertThat(refusals(with("ConfigMap", "data", "{key: 5}")))
         .containsExactly("data[key]: Invalid value: must be a string, found an integer");
+  }
+
+  @Test
+  void aTokenSecretWarnsThatItStaysEmpty() throws IOException {
+    Path file = Path.of("../../e2e/src/test/resources/reported/managed/account-token-secret.yaml");
+    ObjectNode secret = Manifests.read(Files.readString(file), Limits.DEFAULT).get(1).tree();
+    secret.withObject("/metadata").put("namespace", "default");
+
+    assertThat(create(secret).warnings())
+        .singleElement()
+        .asString()
+        .contains("kubectl create token");
+    assertThat(create(with(secret, "data", "{token: YQ==}")).warnings()).isEmpty();
   }
 }

@@ -23,6 +23,11 @@ public final class SecretRules implements Rules {
         .map(old -> old.path("type").asText("Opaque"))
         .filter(type -> !type.equals(object.path("type").asText("Opaque")))
         .ifPresent(type -> problems.forbidden("type", "field is immutable, stored is " + type));
+    if (object.path("type").asText().equals("kubernetes.io/service-account-token")
+        && !object.path("data").has("token")) {
+      problems.warn(
+          "type kubernetes.io/service-account-token has no effect, and the Secret stays empty; kubectl create token gives a token");
+    }
     if (object.path("type").asText().equals("kubernetes.io/tls")) {
       for (String key : new String[] {"tls.crt", "tls.key"}) {
         if (!object.path("data").has(key)) {
