@@ -33,7 +33,9 @@ class ReleasedManifestsTest {
     this.stack = stack;
   }
 
-  /** The simulation runs neither containers nor Helm, so other tests have those manifests. */
+  /**
+   * The simulation runs neither containers nor the real Helm, so other tests have those manifests.
+   */
   static List<String> manifests() {
     return ReleasedCluster.names("(?!docker-).*(?<!-complete)");
   }
