@@ -9,6 +9,7 @@ import io.clusterapi.model.Kinds;
 import io.clusterapi.model.addons.HelmChartProxy;
 import io.clusterapi.model.addons.HelmReleaseProxy;
 import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.operations.Protection;
 import io.clusterapi.model.rollout.ReleaseForecast;
 import io.clusterapi.model.rollout.RolloutWait;
 import java.util.ArrayList;
@@ -18,6 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The changes of add-ons in a plan, as sentences for each Cluster.
@@ -59,6 +62,8 @@ record FleetAddons(Map<String, List<String>> proposed, Map<String, List<String>>
         clusters.put(Fleet.key(manifest), manifest);
       }
     }
+    Map<String, List<ObjectNode>> releases =
+        fleet.all(RELEASE).stream().collect(Collectors.groupingBy(FleetAddons::clusterOf));
     FleetAddons addons = new FleetAddons(new TreeMap<>(), new TreeMap<>());
     for (ObjectNode cluster : fleet.clusters()) {
       ObjectNode next =
@@ -71,7 +76,8 @@ record FleetAddons(Map<String, List<String>> proposed, Map<String, List<String>>
               Optional.of(cluster),
               beside(cluster, fleet.all(CHART)),
               Optional.of(next),
-              beside(cluster, charts.values())));
+              beside(cluster, charts.values()),
+              releases.getOrDefault(Fleet.key(cluster), List.of())));
     }
     addons.proposed.values().removeIf(List::isEmpty);
     for (ObjectNode release : fleet.all(RELEASE)) {
@@ -81,14 +87,16 @@ record FleetAddons(Map<String, List<String>> proposed, Map<String, List<String>>
               ready ->
                   addons
                       .held
-                      .computeIfAbsent(
-                          release.at("/metadata/namespace").asText()
-                              + "/"
-                              + release.at("/spec/clusterRef/name").asText(),
-                          any -> new ArrayList<>())
+                      .computeIfAbsent(clusterOf(release), any -> new ArrayList<>())
                       .add(ready.getMessage().split("\\. ", 2)[0] + "."));
     }
     return addons;
+  }
+
+  private static String clusterOf(ObjectNode release) {
+    return release.at("/metadata/namespace").asText()
+        + "/"
+        + release.at("/spec/clusterRef/name").asText();
   }
 
   private static List<ObjectNode> beside(ObjectNode cluster, Collection<ObjectNode> charts) {
@@ -100,6 +108,11 @@ record FleetAddons(Map<String, List<String>> proposed, Map<String, List<String>>
   /** An apply may remove each label that the file leaves out, except the labels of the services. */
   private static ObjectNode relabel(ObjectNode stored, ObjectNode file) {
     ObjectNode next = file.deepCopy();
+    // An apply removes only the protection that an earlier file declared.
+    if (Protection.isOn(stored) && !declaresProtection(stored)) {
+      next.withObject("/metadata/annotations")
+          .putIfAbsent(Protection.ANNOTATION, next.textNode("true"));
+    }
     stored
         .at("/metadata/labels")
         .forEachEntry(
@@ -109,6 +122,19 @@ record FleetAddons(Map<String, List<String>> proposed, Map<String, List<String>>
               }
             });
     return next;
+  }
+
+  private static boolean declaresProtection(ObjectNode cluster) {
+    return Stream.concat(
+            Stream.of(
+                cluster
+                    .at("/metadata/annotations")
+                    .path("kubectl.kubernetes.io/last-applied-configuration")),
+            cluster
+                .at("/metadata/managedFields")
+                .valueStream()
+                .filter(entry -> entry.path("operation").asText().equals("Apply")))
+        .anyMatch(applied -> applied.toString().contains(Protection.ANNOTATION));
   }
 
   /** The Clusters of each sentence. */

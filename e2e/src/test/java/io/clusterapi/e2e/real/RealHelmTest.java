@@ -12,6 +12,7 @@ import io.clusterapi.cluster.chart.HelmProcess;
 import io.clusterapi.cluster.chart.ReleaseChange;
 import io.clusterapi.cluster.chart.Repositories;
 import io.clusterapi.cluster.planning.addon.HelmWork;
+import io.clusterapi.cluster.planning.addon.HelmWork.Place;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.embedded.test.ChartServer;
 import io.clusterapi.embedded.test.TunnelProxy;
@@ -56,6 +57,8 @@ class RealHelmTest {
     metadata: {name: %s, annotations: {%s}}
     spec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: a}]}}}
     """;
+
+  private static final Place DEMO = new Place("add-ons", "demo");
 
   @TempDir Path folder;
   @TempDir Path temporary;
@@ -105,10 +108,13 @@ class RealHelmTest {
       assertThat(records.findUnready(false)).isEmpty();
       assertThat(records.findUnready(true)).contains("Job add-ons/work");
 
-      new ReleaseChange(inputs(""), repositories, helm, workload, kubeconfig)
-          .run("c1", new HelmWork.Change("demo", List.of(inputs("").place()), null, null, 0));
+      uninstall(DEMO, null);
+      assertThat(records.findLast()).as("a release that another object deployed").isPresent();
+      uninstall(DEMO, DEMO);
+      removeAFailedInstall(charts, records);
       assertThat(server.ok("get", "configmaps,secrets", "-nadd-ons", "-oname")).isEmpty();
 
+      adoptAGeneratedName();
       refuseBadCharts(charts);
       helm.folders().close();
       assertThat(temporary).isEmptyDirectory();
@@ -129,6 +135,28 @@ class RealHelmTest {
       install.join();
     }
     assertThat(records.findLast().map(HelmRecords.Revision::status)).contains("pending-install");
+  }
+
+  private void removeAFailedInstall(ChartServer charts, HelmRecords records) throws Exception {
+    charts.publish("2.1.0", SETTINGS + "---\n" + SETTINGS.replace("demo", "a, namespace: missing"));
+    assertThatThrownBy(() -> deploy("2.1.0", "")).hasMessageContaining("missing");
+    assertThat(records.findLast()).isPresent();
+    uninstall(DEMO, null);
+  }
+
+  private void adoptAGeneratedName() {
+    Place generated = new Place("add-ons", "demo-1798900000");
+    deploy("2.0.0", "", generated, null);
+    HelmRecords records = workload.helmRecords(generated.namespace(), generated.name());
+    HelmWork.Search contested = new HelmWork.Search(List.of(), true);
+    assertThat(deploy("2.0.0", "", DEMO, contested))
+        .as("by its own mark")
+        .isEqualTo(generated.name());
+    records.markWriter(records.findLast().orElseThrow(), "another");
+    assertThatThrownBy(() -> deploy("2.0.0", "", DEMO, contested))
+        .hasMessageContaining("set spec.releaseName");
+    assertThat(deploy("2.0.0", "", DEMO, new HelmWork.Search(List.of(), false)))
+        .isEqualTo(generated.name());
   }
 
   private void refuseBadCharts(ChartServer charts) throws Exception {
@@ -156,13 +184,34 @@ class RealHelmTest {
     return new ChartInputs((kind, name) -> Optional.of((ObjectNode) chart), "demo");
   }
 
-  private int deploy(String version, String values) {
+  private void uninstall(Place place, Place deployed) {
+    run(
+        inputs(""),
+        new HelmWork.Change("demo", List.of(place), null, null, 0, place, deployed, null));
+  }
+
+  private Object deploy(String version, String values) {
+    return deploy(version, values, DEMO, null);
+  }
+
+  private Object deploy(String version, String values, Place place, HelmWork.Search search) {
     ChartInputs inputs = inputs(values);
     HelmWork.Render render = new HelmWork.Render("demo", version, "", "", "salt");
-    return new ReleaseChange(inputs, repositories, helm, workload, kubeconfig)
-        .run(
-            "c1",
-            new HelmWork.Change(
-                "demo", List.of(), render, inputs.render("c1", render).digest(), 0));
+    return run(
+        inputs,
+        new HelmWork.Change(
+            "demo",
+            List.of(),
+            render,
+            inputs.render("c1", render).digest(),
+            0,
+            place,
+            null,
+            search));
+  }
+
+  private Object run(ChartInputs inputs, HelmWork.Change change) {
+    return new ReleaseChange(inputs, repositories, helm, workload, kubeconfig, () -> {})
+        .run("c1", change);
   }
 }

@@ -38,9 +38,18 @@ public class HelmChartProxy extends CustomResource<HelmChartProxySpec, HelmChart
     return kind.equals("HelmChartProxy") || kind.equals("HelmReleaseProxy");
   }
 
-  /** The name of the release in each cluster. */
+  /** The name of the release in each cluster, unless it adopts another. */
   public String releaseName() {
-    String declared = getSpec().releaseName;
-    return declared == null || declared.isEmpty() ? getMetadata().getName() : declared;
+    return acceptsAnyReleaseName() ? getMetadata().getName() : getSpec().releaseName;
+  }
+
+  /** Without {@code spec.releaseName}, it may adopt a release of another name. */
+  public boolean acceptsAnyReleaseName() {
+    return getSpec().releaseName == null || getSpec().releaseName.isEmpty();
+  }
+
+  /** The name of a chart without its path in a registry. */
+  public static String baseName(String chartName) {
+    return chartName.substring(chartName.lastIndexOf('/') + 1);
   }
 }

@@ -5,29 +5,62 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.LabelSelectors;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.addons.HelmChartProxy;
+import io.clusterapi.model.addons.HelmReleaseProxy;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Says which releases of one cluster an edit of its labels or of the charts would change. */
 public final class ReleaseForecast {
   private ReleaseForecast() {}
 
-  /** One sentence for each release, uninstalls first. No sentence quotes a value. */
+  /**
+   * One sentence for each release, uninstalls first. No sentence quotes a value.
+   *
+   * @param releases the cluster's HelmReleaseProxies, which show the names of adopted releases
+   */
   public static List<String> between(
       Optional<? extends JsonNode> cluster,
       List<ObjectNode> charts,
       Optional<? extends JsonNode> nextCluster,
-      List<ObjectNode> nextCharts) {
-    Map<String, HelmChartProxy> before = select(cluster, charts);
-    Map<String, HelmChartProxy> after = select(nextCluster, nextCharts);
+      List<ObjectNode> nextCharts,
+      List<ObjectNode> releases) {
+    Map<String, JsonNode> proxies = new TreeMap<>();
+    releases.forEach(
+        release ->
+            proxies.put(
+                release.at("/metadata/labels").path(HelmReleaseProxy.CHART_LABEL).asText(),
+                release));
+    Map<String, JsonNode> adopting = new TreeMap<>(proxies);
+    read(charts)
+        .filter(chart -> !chart.acceptsAnyReleaseName())
+        .forEach(chart -> adopting.remove(nameOf(chart)));
+    Map<String, HelmChartProxy> before = select(cluster, charts, adopting);
+    Map<String, HelmChartProxy> after = select(nextCluster, nextCharts, adopting);
+    handOver(before, after);
     List<String> effects = new ArrayList<>();
     before.forEach(
         (release, chart) -> {
           if (!after.containsKey(release) && !isOnce(chart)) {
-            effects.add(describe("uninstalls", release, chart));
+            Predicate<HelmChartProxy> same = other -> nameOf(other).equals(nameOf(chart));
+            Optional<String> hold =
+                UninstallGuard.findHold(
+                    metadataOf(nextCluster),
+                    UninstallGuard.keepsReleases(
+                        read(nextCharts).filter(same).findFirst().orElse(chart)),
+                    metadataOf(Optional.ofNullable(proxies.get(nameOf(chart)))));
+            hold.ifPresent(any -> after.values().removeIf(same));
+            effects.add(
+                hold.map(
+                        why ->
+                            "Release %s of HelmChartProxy %s stays installed, because %s."
+                                .formatted(release, nameOf(chart), why))
+                    .orElse(describe("uninstalls", release, chart)));
           }
         });
     after.forEach(
@@ -42,17 +75,74 @@ public final class ReleaseForecast {
   }
 
   private static Map<String, HelmChartProxy> select(
-      Optional<? extends JsonNode> cluster, List<ObjectNode> charts) {
+      Optional<? extends JsonNode> cluster,
+      List<ObjectNode> charts,
+      Map<String, JsonNode> adopting) {
     Map<String, HelmChartProxy> byRelease = new TreeMap<>();
-    for (ObjectNode object : charts) {
-      HelmChartProxy chart = Mapper.fromTree(object, HelmChartProxy.class);
+    for (HelmChartProxy chart : read(charts).toList()) {
       if (cluster.isPresent()
           && !chart.isMarkedForDeletion()
           && LabelSelectors.selects(chart.getSpec().clusterSelector, cluster.get())) {
-        byRelease.putIfAbsent(chart.getSpec().namespace + "/" + chart.releaseName(), chart);
+        String namespace = chart.getSpec().namespace;
+        String name =
+            Optional.ofNullable(adopting.get(nameOf(chart)))
+                .filter(
+                    proxy ->
+                        chart.acceptsAnyReleaseName()
+                            && proxy.at("/spec/namespace").asText().equals(namespace))
+                .map(proxy -> proxy.at("/spec/releaseName").textValue())
+                .orElse(chart.releaseName());
+        byRelease.putIfAbsent(namespace + "/" + name, chart);
       }
     }
     return byRelease;
+  }
+
+  /** Gives a successor the release of its predecessor, unless there are several of either. */
+  private static void handOver(
+      Map<String, HelmChartProxy> before, Map<String, HelmChartProxy> after) {
+    for (HelmChartProxy chart : before.values()) {
+      List<String> leaving = findUnmatched(chart, before, after);
+      List<String> arriving = findUnmatched(chart, after, before);
+      if (leaving.size() == 1
+          && arriving.size() == 1
+          && after.get(arriving.get(0)).acceptsAnyReleaseName()) {
+        after.put(leaving.get(0), after.remove(arriving.get(0)));
+      }
+    }
+  }
+
+  /**
+   * The releases with this chart and namespace of which the other side has neither the name nor the
+   * HelmChartProxy.
+   */
+  private static List<String> findUnmatched(
+      HelmChartProxy like, Map<String, HelmChartProxy> side, Map<String, HelmChartProxy> other) {
+    List<String> remaining = other.values().stream().map(ReleaseForecast::nameOf).toList();
+    return side.keySet().stream()
+        .filter(
+            release ->
+                !other.containsKey(release) && !remaining.contains(nameOf(side.get(release))))
+        .filter(release -> namespacedChart(side.get(release)).equals(namespacedChart(like)))
+        .toList();
+  }
+
+  private static String namespacedChart(HelmChartProxy chart) {
+    return chart.getSpec().namespace + "/" + HelmChartProxy.baseName(chart.getSpec().chartName);
+  }
+
+  private static Stream<HelmChartProxy> read(List<ObjectNode> charts) {
+    return charts.stream().map(chart -> Mapper.fromTree(chart, HelmChartProxy.class));
+  }
+
+  private static String nameOf(HelmChartProxy chart) {
+    return chart.getMetadata().getName();
+  }
+
+  private static ObjectMeta metadataOf(Optional<? extends JsonNode> object) {
+    return object
+        .map(found -> Mapper.value(found.path("metadata"), ObjectMeta.class))
+        .orElseGet(ObjectMeta::new);
   }
 
   private static boolean isOnce(HelmChartProxy chart) {
@@ -61,11 +151,11 @@ public final class ReleaseForecast {
 
   private static JsonNode contentOf(HelmChartProxy chart) {
     return Mapper.valueToTree(chart.getSpec())
-        .retain("repoURL", "chartName", "version", "valuesTemplate", "valuesFrom");
+        .retain("repoURL", "chartName", "version", "valuesTemplate", "valuesFrom")
+        .put("proxy", nameOf(chart));
   }
 
   private static String describe(String verb, String release, HelmChartProxy chart) {
-    return "Helm %s release %s of HelmChartProxy %s."
-        .formatted(verb, release, chart.getMetadata().getName());
+    return "Helm %s release %s of HelmChartProxy %s.".formatted(verb, release, nameOf(chart));
   }
 }

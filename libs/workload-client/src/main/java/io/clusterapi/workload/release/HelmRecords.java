@@ -20,6 +20,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
@@ -32,6 +36,11 @@ public final class HelmRecords {
               .build());
   private static final String KEY = "release";
   private static final String DEPLOYED = "deployed";
+
+  /** The label that names the HelmChartProxy of a revision. */
+  private static final String WRITER = "addons.clusterapi.io/chart-proxy";
+
+  private static final int MOST_LISTED = 100;
   private static final int MOST_BYTES = 16 << 20;
   private final ApiConnection api;
   private final String namespace;
@@ -39,8 +48,9 @@ public final class HelmRecords {
 
   /**
    * @param status Helm's word, such as deployed or pending-install
+   * @param writer empty unless {@link #markWriter} has set it
    */
-  public record Revision(int number, String status, String secret) {
+  public record Revision(int number, String status, String secret, String writer) {
     public boolean isDeployed() {
       return status.equals(DEPLOYED);
     }
@@ -73,7 +83,8 @@ public final class HelmRecords {
                 new Revision(
                     Integer.parseInt(labels.get("version")),
                     labels.getOrDefault("status", ""),
-                    secret.getMetadata().getName()));
+                    secret.getMetadata().getName(),
+                    labels.getOrDefault(WRITER, "")));
           }
         });
     revisions.sort(Comparator.comparingInt(Revision::number).reversed());
@@ -82,6 +93,66 @@ public final class HelmRecords {
 
   public String readDescription(Revision revision) {
     return decode(read(revision)).at("/info/description").asText();
+  }
+
+  public String readChartName(Revision revision) {
+    return decode(read(revision)).at("/chart/metadata/name").asText();
+  }
+
+  public boolean hasDeleteHooks(Revision revision) {
+    return decode(read(revision)).path("hooks").findValues("events").stream()
+        .flatMap(JsonNode::valueStream)
+        .anyMatch(event -> event.asText().endsWith("-delete"));
+  }
+
+  /** Whether this HelmChartProxy has created the release, and nobody has deployed it since. */
+  public boolean isFailedInstallOf(String writer) {
+    List<Revision> revisions = list();
+    return revisions.stream().anyMatch(revision -> revision.writer().equals(writer))
+        && revisions.stream()
+            .noneMatch(revision -> revision.isDeployed() || revision.status().equals("superseded"));
+  }
+
+  public void markWriter(Revision revision, String writer) {
+    if (!revision.writer().equals(writer)) {
+      Secret secret = read(revision);
+      secret.getMetadata().getLabels().put(WRITER, writer);
+      api.call(
+          "label release " + name,
+          () -> api.client().secrets().inNamespace(namespace).resource(secret).update());
+    }
+  }
+
+  /** The other releases of the namespace that this HelmChartProxy has marked. */
+  public Set<String> listMarkedBy(String writer) {
+    return listOthers(Map.of("owner", "helm", WRITER, writer), any -> true);
+  }
+
+  /**
+   * The other releases of the namespace that are named as {@code helm install --generate-name}
+   * names them.
+   */
+  public Set<String> listGenerated(String chart) {
+    String pattern = Pattern.quote(chart.split("\\.", 2)[0]) + "(-v?\\d+)?-\\d{10}";
+    return listOthers(Map.of("owner", "helm"), Pattern.compile(pattern).asMatchPredicate());
+  }
+
+  private Set<String> listOthers(Map<String, String> labels, Predicate<String> named) {
+    Set<String> names = new TreeSet<>();
+    api.listInPages(
+        "list the releases of namespace " + namespace,
+        api.client()
+            .secrets()
+            .inNamespace(namespace)
+            .withLabels(labels)
+            .withoutLabel("status", "superseded"),
+        (Secret secret) -> {
+          String other = secret.getMetadata().getLabels().getOrDefault("name", name);
+          if (names.size() < MOST_LISTED && !other.equals(name) && named.test(other)) {
+            names.add(other);
+          }
+        });
+    return names;
   }
 
   /** The values of a revision, as JSON. */

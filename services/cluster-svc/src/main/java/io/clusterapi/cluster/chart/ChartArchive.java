@@ -8,6 +8,8 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
@@ -30,6 +32,9 @@ final class ChartArchive {
   private static final Pattern DRAFT =
       Pattern.compile(
           "https?://json-schema\\.org/(draft-0[467]/|draft/(2019-09|2020-12)/)?schema#?");
+  private static final Pattern HOOK =
+      Pattern.compile("helm\\.sh/hook[\"']? ?:.{0,200}(install|upgrade|\\{\\{)");
+  private static final Pattern CNI = Pattern.compile("/etc/cni/net\\.d");
   private long bytes;
   private int files;
 
@@ -42,6 +47,34 @@ final class ChartArchive {
       throw ChartFailure.refused(
           "the chart is no readable archive, or its values.schema.json is no JSON; ask its publisher");
     }
+  }
+
+  /**
+   * Whether Helm may wait for Pods that need another chart's CNI plugin. A hook counts even if the
+   * values turn it off.
+   */
+  static boolean mayWaitForNetwork(byte[] checked, boolean atomic) {
+    return (atomic || mentions(checked, HOOK)) && !mentions(checked, CNI);
+  }
+
+  private static boolean mentions(byte[] checked, Pattern text) {
+    try (TarArchiveInputStream in = new TarArchiveInputStream(unzip(checked), "UTF-8")) {
+      for (TarArchiveEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
+        byte[] content = in.readAllBytes();
+        if (isSubchart(entry.getName())
+            ? mentions(content, text)
+            : text.matcher(new String(content, StandardCharsets.ISO_8859_1)).find()) {
+          return true;
+        }
+      }
+      return false;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static boolean isSubchart(String file) {
+    return file.contains("/charts/") && file.endsWith(".tgz");
   }
 
   private byte[] repack(byte[] archive, int depth) throws IOException {
@@ -89,9 +122,7 @@ final class ChartArchive {
     if (name.endsWith("/values.schema.json")) {
       checkSchema(content);
     }
-    return name.contains("/charts/") && name.endsWith(".tgz")
-        ? repack(content, depth + 1)
-        : content;
+    return isSubchart(name) ? repack(content, depth + 1) : content;
   }
 
   private static void checkSchema(byte[] schema) throws IOException {

@@ -46,7 +46,16 @@ public final class ChartInputs {
     this.spec = chart.getSpec();
   }
 
-  public HelmWork.Place place() {
+  String name() {
+    return chart.getMetadata().getName();
+  }
+
+  String chartName() {
+    return HelmChartProxy.baseName(spec.chartName);
+  }
+
+  /** The declared release. An adopted one has another name. */
+  HelmWork.Place place() {
     return HelmWork.Place.of(chart);
   }
 

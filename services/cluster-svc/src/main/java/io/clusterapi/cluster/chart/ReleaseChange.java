@@ -12,9 +12,11 @@ import io.clusterapi.workload.release.HelmRecords;
 import io.clusterapi.workload.release.HelmRecords.Revision;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -22,21 +24,23 @@ import java.util.stream.Stream;
  * repeated after any interruption.
  *
  * @param kubeconfig as {@code ProgramKubeconfig} has written it
+ * @param beforeWait is called before Helm may wait for Pods, and throws if no process is free for
+ *     that
  */
 public record ReleaseChange(
     ChartInputs inputs,
     Repositories repositories,
     HelmProcess helm,
     WorkloadConnection workload,
-    String kubeconfig) {
+    String kubeconfig,
+    Runnable beforeWait) {
   private static final int KEPT_REVISIONS = 10;
 
-  /** Returns the deployed revision, or 0 after an uninstall. */
-  public int run(String cluster, HelmWork.Change change) {
+  /** Returns the deployed revision, 0 after an uninstall, or the name of a release to adopt. */
+  public Object run(String cluster, HelmWork.Change change) {
     HelmWork.Render render = change.render();
-    boolean keepHistory = inputs.options().at("/uninstall/keepHistory").asBoolean();
     if (render == null) {
-      change.obsolete().forEach(place -> uninstall(place, keepHistory));
+      findOwnObsolete(change).forEach(place -> uninstall(place, keepsHistory()));
       return 0;
     }
     ChartValues values = inputs.readValues(cluster, render.kubernetes());
@@ -44,34 +48,104 @@ public record ReleaseChange(
       throw ChartFailure.of(
           AddonReason.HelmReleasePending, "The values have changed since they were rendered");
     }
-    if (!change.obsolete().isEmpty()) {
-      // The old release stays if its successor's chart cannot be had.
-      repositories.fetch(inputs.source(repositories), render.version());
-      change.obsolete().forEach(place -> uninstall(place, keepHistory));
+    Optional<String> adoptable =
+        Optional.ofNullable(change.search())
+            .flatMap(search -> findAdoptable(change.place(), search));
+    if (adoptable.isPresent()) {
+      return adoptable.get();
+    }
+    for (Place obsolete : findOwnObsolete(change)) {
+      // The old release stays if its successor lacks its chart or a process.
+      prepare(render);
+      uninstall(obsolete, keepsHistory());
     }
     String description = "Cluster API " + change.digest();
-    HelmRecords records = recordsOf(inputs.place());
+    HelmRecords records = recordsOf(change.place());
+    Revision deployed =
+        records
+            .findLast()
+            .filter(
+                last ->
+                    last.isDeployed()
+                        && (inputs.isOnce() || records.readDescription(last).equals(description)))
+            .orElseGet(() -> deploy(change.place(), prepare(render), values, description));
+    if (!change.place().equals(inputs.place())) {
+      // A later HelmReleaseProxy of this chart finds the adopted release by this mark.
+      records.markWriter(deployed, inputs.name());
+    }
+    return deployed.number();
+  }
+
+  private boolean keepsHistory() {
+    return inputs.options().at("/uninstall/keepHistory").asBoolean();
+  }
+
+  private List<Place> findOwnObsolete(HelmWork.Change change) {
+    return change.obsolete().stream()
+        .filter(
+            place ->
+                place.equals(change.deployed())
+                    || recordsOf(place).isFailedInstallOf(inputs.name()))
+        .toList();
+  }
+
+  /**
+   * A release with a chosen name may be another instance of the chart, so it is never a candidate.
+   */
+  private Optional<String> findAdoptable(Place declared, HelmWork.Search search) {
+    HelmRecords records = recordsOf(declared);
+    if (records.findLast().isPresent()) {
+      return Optional.empty();
+    }
+    Predicate<String> free =
+        name -> {
+          Place place = new Place(declared.namespace(), name);
+          return !search.taken().contains(place) && hasChart(recordsOf(place));
+        };
+    List<String> marked =
+        records.listMarkedBy(inputs.name()).stream()
+            .filter(free)
+            .filter(
+                name ->
+                    !recordsOf(new Place(declared.namespace(), name))
+                        .isFailedInstallOf(inputs.name()))
+            .limit(2)
+            .toList();
+    List<String> found =
+        marked.isEmpty()
+            ? records.listGenerated(inputs.chartName()).stream().filter(free).limit(2).toList()
+            : marked;
+    if (found.size() > 1 || (found.size() == 1 && marked.isEmpty() && search.contested())) {
+      throw ChartFailure.of(
+          AddonReason.ReleaseConflict,
+          "Namespace %s has chart %s as release %s, and several releases or HelmChartProxies fit each other: set spec.releaseName"
+              .formatted(declared.namespace(), inputs.chartName(), String.join(" and ", found)));
+    }
+    return found.stream().findFirst();
+  }
+
+  private boolean hasChart(HelmRecords records) {
     return records
         .findLast()
-        .filter(
-            last ->
-                last.isDeployed()
-                    && (inputs.isOnce() || records.readDescription(last).equals(description)))
-        .orElseGet(
-            () ->
-                deploy(
-                    repositories.fetch(inputs.source(repositories), render.version()),
-                    values,
-                    description))
-        .number();
+        .filter(last -> !last.status().startsWith("uninstall"))
+        .map(records::readChartName)
+        .filter(inputs.chartName()::equals)
+        .isPresent();
+  }
+
+  private byte[] prepare(HelmWork.Render render) {
+    byte[] archive = repositories.fetch(inputs.source(repositories), render.version());
+    if (ChartArchive.mayWaitForNetwork(archive, inputs.options().path("atomic").asBoolean())) {
+      beforeWait.run();
+    }
+    return archive;
   }
 
   private HelmRecords recordsOf(Place place) {
     return workload.helmRecords(place.namespace(), place.name());
   }
 
-  private Revision deploy(byte[] archive, ChartValues values, String description) {
-    Place place = inputs.place();
+  private Revision deploy(Place place, byte[] archive, ChartValues values, String description) {
     HelmRecords records = recordsOf(place);
     Optional<Revision> last = records.findLast();
     last.filter(revision -> revision.status().startsWith("pending")).ifPresent(records::markFailed);
@@ -88,10 +162,17 @@ public record ReleaseChange(
       files.put(HelmMain.VALUES + i, values.files().get(i).getBytes(UTF_8));
     }
     int kept = inputs.options().at("/upgrade/maxHistory").asInt(KEPT_REVISIONS);
+    boolean creates = last.isEmpty() || records.isFailedInstallOf(inputs.name());
     Optional<String> complaint;
     try {
       complaint = call(verb, place, call, files);
     } finally {
+      if (creates) {
+        records
+            .findLast()
+            .filter(revision -> !revision.isDeployed())
+            .ifPresent(failed -> records.markWriter(failed, inputs.name()));
+      }
       if (kept > 0) {
         records.prune(kept);
       }
@@ -136,6 +217,9 @@ public record ReleaseChange(
             .filter(revision -> !(keepHistory && revision.status().equals("uninstalled")));
     if (last.isEmpty()) {
       return;
+    }
+    if (records.hasDeleteHooks(last.get())) {
+      beforeWait.run();
     }
     ChartValues values = new ChartValues();
     values.add("release " + place, records.readValues(last.get()));

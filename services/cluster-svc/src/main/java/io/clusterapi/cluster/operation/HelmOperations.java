@@ -155,14 +155,19 @@ class HelmOperations {
     return new Handler<>(HelmWork.CHECK, CHECKS_AT_ONCE, HelmWork.Check.class, this::check);
   }
 
-  private int change(ClusterKey key, HelmWork.Change change) {
+  private Object change(ClusterKey key, HelmWork.Change change) {
+    if (change.place() == null) {
+      // Release 0.6 stored this request, so it has not passed the uninstall guard.
+      throw OperationFailure.terminal(
+          AddonReason.HelmReleasePending.name(), "The change is planned again after the upgrade");
+    }
     ChartInputs inputs = new ChartInputs(objectsOf(key), change.chart());
     Set<HelmWork.Place> places = new HashSet<>(change.obsolete());
-    places.add(inputs.place());
+    places.add(change.place());
     return turns.run(
         key,
         places,
-        () -> {
+        beforeWait -> {
           String kubeconfig = ChartInputs.readKubeconfig(objectsOf(key), key.cluster());
           try (WorkloadConnection workload = workloads.connect(key, kubeconfig)) {
             return new ReleaseChange(
@@ -170,7 +175,8 @@ class HelmOperations {
                     repositories.get(),
                     helm,
                     workload,
-                    workload.writeKubeconfig(kubeconfig))
+                    workload.writeKubeconfig(kubeconfig),
+                    beforeWait)
                 .run(key.cluster(), change);
           }
         });

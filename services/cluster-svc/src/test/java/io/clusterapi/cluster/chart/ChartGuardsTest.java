@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.embedded.test.ChartServer;
+import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.manifest.Limits;
@@ -102,14 +103,63 @@ class ChartGuardsTest {
   void aBusyNamespaceLeavesAProcessToTheOthers() {
     HelmTurns turns = new HelmTurns(2);
     assertThat(
-            turns.run(
+            turns.<String>run(
                 new ClusterKey("a", "1"),
                 Set.of(),
-                () -> {
-                  assertThatThrownBy(() -> turns.run(new ClusterKey("a", "2"), Set.of(), () -> ""))
+                beforeWait -> {
+                  assertThatThrownBy(
+                          () -> turns.run(new ClusterKey("a", "2"), Set.of(), unused -> ""))
                       .hasMessageContaining("free process");
-                  return turns.run(new ClusterKey("b", "1"), Set.of(), () -> "ran");
+                  return turns.run(new ClusterKey("b", "1"), Set.of(), unused -> "ran");
                 }))
         .isEqualTo("ran");
+  }
+
+  @Test
+  void waitingChartsLeaveAProcessToTheCniPlugin() {
+    assertThat(runBesideWaiting(new HelmTurns(4), List.of("a", "a", "a")))
+        .isEqualTo("wait wait throttled ran");
+    assertThat(runBesideWaiting(new HelmTurns(4), List.of("a", "a", "b", "b")))
+        .isEqualTo("wait wait wait throttled ran");
+  }
+
+  /** Starts a waiting chart in each namespace, and then a chart that does not wait. */
+  private static String runBesideWaiting(HelmTurns turns, List<String> namespaces) {
+    if (namespaces.isEmpty()) {
+      try {
+        return turns.run(new ClusterKey("a", "new"), Set.of(), unused -> "ran");
+      } catch (OperationFailure busy) {
+        return "starved";
+      }
+    }
+    List<String> rest = namespaces.subList(1, namespaces.size());
+    try {
+      return turns.run(
+          new ClusterKey(namespaces.get(0), "c" + rest.size()),
+          Set.of(),
+          beforeWait -> {
+            beforeWait.run();
+            return "wait " + runBesideWaiting(turns, rest);
+          });
+    } catch (OperationFailure busy) {
+      return "throttled " + runBesideWaiting(turns, rest);
+    }
+  }
+
+  @Test
+  void aChartWithInstallHooksMayWaitUnlessItIsACniPlugin() throws IOException {
+    String hook = "'helm.sh/hook': post-install";
+    byte[] hooked = withSchema("demo/templates/job.yaml", hook);
+    byte[] tested = withSchema("demo/templates/job.yaml", "helm.sh/hook: test");
+    assertThat(
+            ChartArchive.mayWaitForNetwork(
+                ChartServer.pack(Map.of("top/charts/demo.tgz", hooked)), false))
+        .isTrue();
+    assertThat(ChartArchive.mayWaitForNetwork(tested, false)).isFalse();
+    assertThat(ChartArchive.mayWaitForNetwork(tested, true)).isTrue();
+    assertThat(
+            ChartArchive.mayWaitForNetwork(
+                withSchema("demo/values.yaml", hook + "\npath: /etc/cni/net.d"), true))
+        .isFalse();
   }
 }

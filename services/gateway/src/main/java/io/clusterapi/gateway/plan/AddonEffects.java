@@ -1,10 +1,12 @@
 package io.clusterapi.gateway.plan;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.LabelSelectors;
 import io.clusterapi.model.addons.HelmChartProxy;
+import io.clusterapi.model.addons.HelmReleaseProxy;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.rollout.ReleaseForecast;
 import java.util.ArrayList;
@@ -60,11 +62,23 @@ final class AddonEffects {
         .filter(object -> Planning.kindOf(object).equals(CHART.kind()))
         .forEach(after::add);
     List<String> effects =
-        ReleaseForecast.between(stored, before, proposed.or(() -> stored), after);
+        ReleaseForecast.between(stored, before, proposed.or(() -> stored), after, listReleases());
     effects.forEach(plan::note);
     changes = !effects.isEmpty();
     if (ofCharts) {
       plan.note("A HelmChartProxy may select other Clusters too. See: clusterctl rollout plan");
+    }
+  }
+
+  /** A user who may read only the charts gets the plan with the declared names. */
+  private List<ObjectNode> listReleases() {
+    try {
+      return view.list(
+          Kinds.of(HelmReleaseProxy.class),
+          namespace,
+          Groups.CLUSTER_NAME_LABEL + "=" + clusterName);
+    } catch (UserView.Hidden forbidden) {
+      return List.of();
     }
   }
 

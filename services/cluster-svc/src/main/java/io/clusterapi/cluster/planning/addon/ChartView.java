@@ -14,6 +14,7 @@ import io.clusterapi.model.addons.HelmReleaseProxy;
 import io.clusterapi.model.addons.HelmReleaseProxySpec;
 import io.clusterapi.model.conversion.Durations;
 import io.clusterapi.model.core.Cluster;
+import io.clusterapi.model.rollout.UninstallGuard;
 import io.clusterapi.planning.ChildNames;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.time.Duration;
@@ -29,7 +30,8 @@ import java.util.TreeMap;
  *
  * @param revision changes with the spec
  * @param version null until it is resolved
- * @param kept whether its releases stay when it is deleted
+ * @param anyName whether it may adopt a release of another name
+ * @param kept whether its releases stay installed
  * @param age sorts older objects first
  */
 record ChartView(
@@ -38,6 +40,7 @@ record ChartView(
     long generation,
     JsonNode spec,
     HelmWork.Place place,
+    boolean anyName,
     String version,
     List<String> secrets,
     boolean selects,
@@ -45,7 +48,6 @@ record ChartView(
     boolean kept,
     boolean paused,
     String age) {
-  static final String KEEP_RELEASES = "addons.clusterapi.io/keep-releases";
 
   /** The charts that select the Cluster or have a release in it, by name. */
   static Map<String, ChartView> read(Cluster cluster, ClusterSnapshot snapshot) {
@@ -83,19 +85,24 @@ record ChartView(
         own.getGeneration(),
         tree.get("spec"),
         HelmWork.Place.of(chart),
+        chart.acceptsAnyReleaseName(),
         HelmChartController.findVersion(chart).orElse(null),
         UsedSecrets.find(Kinds.of(HelmChartProxy.class), tree, "").stream()
             .map(UsedObject::name)
             .toList(),
         selects,
         chart.isMarkedForDeletion(),
-        own.getAnnotations() != null && own.getAnnotations().containsKey(KEEP_RELEASES),
+        UninstallGuard.keepsReleases(chart),
         Obstacles.isPaused(chart, Optional.empty()),
         own.getCreationTimestamp() + own.getName());
   }
 
   boolean isWanted() {
     return selects && !deleted;
+  }
+
+  String chartName() {
+    return HelmChartProxy.baseName(spec.path("chartName").asText());
   }
 
   boolean isOnce() {
@@ -116,7 +123,7 @@ record ChartView(
         8, namespace, spec.path("repoURL").asText(), spec.path("chartName").asText());
   }
 
-  HelmReleaseProxySpec describeFor(ClusterSnapshot snapshot) {
+  HelmReleaseProxySpec describeFor(ClusterSnapshot snapshot, HelmWork.Place actual) {
     HelmReleaseProxySpec shown = new HelmReleaseProxySpec();
     shown.clusterRef =
         HelmReleaseProxySpec.ClusterName.of(snapshot.namespace(), snapshot.cluster());
@@ -124,8 +131,8 @@ record ChartView(
     shown.chartName = spec.path("chartName").asText();
     shown.reconcileStrategy = spec.path("reconcileStrategy").textValue();
     shown.version = version;
-    shown.releaseName = place.name();
-    shown.namespace = place.namespace();
+    shown.releaseName = actual.name();
+    shown.namespace = actual.namespace();
     return shown;
   }
 }

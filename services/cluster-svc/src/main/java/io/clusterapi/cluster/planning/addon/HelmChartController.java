@@ -23,7 +23,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -36,10 +35,12 @@ public final class HelmChartController implements Controller<HelmChartProxy> {
   /** Each Cluster makes its own release. A new chart must not pass for ready before they can. */
   private static final Duration ENROLMENT = Duration.ofSeconds(10);
 
-  private static final Set<String> WAITS =
-      Set.of(
+  /** The summary shows a failure first, and then these reasons in their order. */
+  private static final List<String> WAITS =
+      List.of(
           AddonReason.PreparingToHelmInstall.name(),
           AddonReason.HelmReleasePending.name(),
+          AddonReason.UninstallHeld.name(),
           AddonReason.RolloutHeld.name());
 
   @Override
@@ -156,7 +157,7 @@ public final class HelmChartController implements Controller<HelmChartProxy> {
     List<ChartReleases.Release> open =
         current.stream()
             .filter(release -> !release.reason().equals(AddonReason.Ready.name()))
-            .sorted(Comparator.comparing(release -> WAITS.contains(release.reason())))
+            .sorted(Comparator.comparing(release -> WAITS.indexOf(release.reason())))
             .toList();
     String count =
         "%d of %d releases are ready".formatted(current.size() - open.size(), releases.size());

@@ -42,14 +42,34 @@ public final class HelmWork {
   public record Rendered(String digest, String formerDigest, String salt) {}
 
   /**
-   * Uninstalls the obsolete releases, then installs or upgrades.
+   * Uninstalls the obsolete releases, then installs or upgrades. The result is the revision's
+   * number. If the search finds a release, nothing changes, and the result is its name.
    *
    * @param render null for an uninstall alone
    * @param digest the only rendering that may be installed
    * @param restores the cluster's count of etcd restores
+   * @param place the release to install or upgrade; null in a request that release 0.6 stored
+   * @param deployed null, or the release that this chart deployed. Any other is uninstalled only if
+   *     it is this chart's failed install
+   * @param search null if the release's name is settled
    */
   public record Change(
-      String chart, List<Place> obsolete, Render render, String digest, int restores) {}
+      String chart,
+      List<Place> obsolete,
+      Render render,
+      String digest,
+      int restores,
+      Place place,
+      Place deployed,
+      Search search) {}
+
+  /**
+   * Looks for a release to adopt.
+   *
+   * @param taken the releases of other charts
+   * @param contested whether another chart could adopt the same release
+   */
+  public record Search(List<Place> taken, boolean contested) {}
 
   /** Asks for the first workload that is not ready. The result is its description, or empty. */
   public record Check(Place place, boolean jobs) {}

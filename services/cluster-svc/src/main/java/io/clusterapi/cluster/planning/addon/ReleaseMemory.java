@@ -4,6 +4,7 @@ import io.clusterapi.cluster.planning.state.StoredJson;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The record of one release. Moves and backups carry it. */
 final class ReleaseMemory {
@@ -18,6 +19,12 @@ final class ReleaseMemory {
 
   /** The places that Helm may have written. An entry comes before the call. */
   public List<HelmWork.Place> places = new ArrayList<>();
+
+  /** The release of the last successful change. Only that success makes a release ours. */
+  public HelmWork.Place deployed;
+
+  /** Overrides the default name of the release; else null. */
+  public Adopted adopted;
 
   /** The token of a change that has begun and not succeeded; else null. */
   public String attempt;
@@ -38,7 +45,32 @@ final class ReleaseMemory {
    */
   record Installed(String digest, String token, String kubernetes, int restores, Instant at) {}
 
+  record Adopted(HelmWork.Place place, String chartName) {}
+
+  /** Release 0.6 stored only the places, in the order of their first attempts. */
+  Optional<HelmWork.Place> findDeployed() {
+    return deployed == null && installed != null && !places.isEmpty()
+        ? Optional.of(places.get(attempt == null ? places.size() - 1 : 0))
+        : Optional.ofNullable(deployed);
+  }
+
+  void adopt(HelmWork.Place place, String chartName) {
+    adopted = new Adopted(place, chartName);
+    retry = null;
+  }
+
+  /** Gives a release up without uninstalling it. */
+  void disown(HelmWork.Place place) {
+    installed = null;
+    places.remove(place);
+    if (place.equals(deployed)) {
+      deployed = null;
+    }
+  }
+
   ReleaseMemory copy() {
-    return StoredJson.read(StoredJson.text(this), ReleaseMemory.class);
+    ReleaseMemory copy = StoredJson.read(StoredJson.text(this), ReleaseMemory.class);
+    copy.deployed = findDeployed().orElse(null);
+    return copy;
   }
 }

@@ -77,7 +77,7 @@ public final class ReleasePlanner implements ClusterPlanner {
             .withUid(cluster.getMetadata().getUid())
             .endOwnerReference()
             .build());
-    release.setSpec(chart.describeFor(snapshot));
+    release.setSpec(chart.describeFor(snapshot, chart.place()));
     return release;
   }
 }

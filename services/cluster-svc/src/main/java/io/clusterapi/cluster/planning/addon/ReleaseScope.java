@@ -6,9 +6,11 @@ import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.Operation;
 import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.loop.plan.PlanningScope;
+import io.clusterapi.model.addons.HelmChartProxy;
 import io.clusterapi.model.addons.HelmReleaseProxy;
 import io.clusterapi.model.addons.HelmReleaseProxyStatus;
 import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.operations.Protection;
 import io.clusterapi.model.rollout.RolloutAnnotations;
 import io.clusterapi.planning.Note;
 import java.time.Duration;
@@ -39,10 +41,20 @@ final class ReleaseScope extends PlanningScope<HelmReleaseProxy, ReleaseMemory> 
         if (memory().retry.reason().equals(AddonReason.HelmReleasePending.name())) {
           // The change has found other values than those that had their permit.
           memory().renderedFor = null;
+        } else if (memory().retry.reason().equals(AddonReason.HelmInstallOrUpgradeFailed.name())
+            && findChange(operation).filter(change -> change.render() == null).isPresent()) {
+          memory().retry = memory().retry.withReason(AddonReason.HelmReleaseDeletionFailed);
         }
         operation.forget();
       }
     }
+  }
+
+  static Optional<HelmWork.Change> findChange(Operation operation) {
+    return operation
+        .state()
+        .filter(state -> state.type().startsWith(HelmWork.CHANGE))
+        .map(state -> StoredJson.read(state.intent().request(), HelmWork.Change.class));
   }
 
   private void recordSuccess(OperationState done) {
@@ -58,6 +70,10 @@ final class ReleaseScope extends PlanningScope<HelmReleaseProxy, ReleaseMemory> 
           now()
               .plusSeconds(
                   Math.min(LONGEST_CHECK_SECONDS, Math.max(SHORTEST_CHECK_SECONDS, pause)));
+    } else if (StoredJson.read(result, Object.class) instanceof String found) {
+      memory.adopt(
+          new HelmWork.Place(object().getSpec().namespace, found),
+          HelmChartProxy.baseName(object().getSpec().chartName));
     } else {
       recordChange(
           StoredJson.read(done.intent().request(), HelmWork.Change.class),
@@ -67,9 +83,14 @@ final class ReleaseScope extends PlanningScope<HelmReleaseProxy, ReleaseMemory> 
 
   private void recordChange(HelmWork.Change change, int revision) {
     ReleaseMemory memory = memory();
-    memory.places.removeAll(change.obsolete());
+    memory.places.clear();
     memory.installed = null;
+    memory.deployed = null;
     if (change.render() != null) {
+      // The spec does not change while an operation runs.
+      memory.deployed =
+          new HelmWork.Place(object().getSpec().namespace, object().getSpec().releaseName);
+      memory.places.add(memory.deployed);
       memory.installed =
           new ReleaseMemory.Installed(
               change.digest(),
@@ -80,6 +101,13 @@ final class ReleaseScope extends PlanningScope<HelmReleaseProxy, ReleaseMemory> 
       object().getStatus().status = "deployed";
       object().getStatus().revision = revision;
       object().getStatus().version = change.render().version();
+    }
+    if (memory.adopted != null && !memory.adopted.place().equals(memory.deployed)) {
+      memory.adopted = null;
+    }
+    if (change.obsolete().contains(change.deployed())) {
+      // The user has allowed one uninstall.
+      RolloutAnnotations.write(object(), Protection.ALLOW_DELETION, null);
     }
     memory.attempt = null;
     memory.waiting = null;

@@ -14,6 +14,7 @@ import io.clusterapi.loop.plan.RolloutGate.Distance;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.operations.Protection;
 import io.clusterapi.model.rollout.ClusterRollout;
+import io.clusterapi.model.rollout.UninstallGuard;
 import io.clusterapi.planning.Activity;
 import io.clusterapi.planning.ChildNames;
 import java.util.Collection;
@@ -32,7 +33,7 @@ final class ReleaseStep {
   private final ClusterSnapshot snapshot;
   private final Cluster cluster;
   private final ChartView chart;
-  private final List<ChartView> wanted;
+  private final ReleaseClaims claims;
   private final Obstacles obstacles;
   private final Optional<ClusterRollout> rollout;
 
@@ -47,7 +48,7 @@ final class ReleaseStep {
     this.snapshot = scope.snapshot();
     this.cluster = cluster;
     this.chart = chart;
-    this.wanted = charts.stream().filter(ChartView::isWanted).toList();
+    this.claims = new ReleaseClaims(scope, chart, charts);
     this.obstacles = obstacles;
     this.rollout = ClusterRollout.of(cluster.getMetadata().getAnnotations());
   }
@@ -69,20 +70,23 @@ final class ReleaseStep {
       uninstall();
       return;
     }
-    scope.object().setSpec(chart.describeFor(snapshot));
-    Optional<ChartView> rival =
-        wanted.stream()
-            .filter(
-                other ->
-                    other.place().equals(chart.place()) && other.age().compareTo(chart.age()) < 0)
-            .findFirst();
+    claims.findInheritance().ifPresent(place -> memory.adopt(place, chart.chartName()));
+    Optional<String> hold = findHold();
+    if (hold.isPresent()) {
+      showHold(
+          "HelmChartProxy %s names the release %s".formatted(chart.name(), claims.place()),
+          hold.get());
+      return;
+    }
+    scope.object().setSpec(chart.describeFor(snapshot, claims.place()));
+    Optional<ChartView> rival = claims.findRival();
     if (rival.isPresent()) {
-      memory.installed = null;
+      memory.disown(claims.place());
       scope.withdrawReport();
       show(
           AddonReason.ReleaseConflict,
           "The older HelmChartProxy %s has the release %s: delete it, or change spec.releaseName"
-              .formatted(rival.get().name(), chart.place()));
+              .formatted(rival.get().name(), claims.place()));
     } else if (chart.isOnce() && isIntact()) {
       awaitWorkloads();
     } else if (chart.version() == null) {
@@ -101,9 +105,13 @@ final class ReleaseStep {
    * cause.
    */
   private boolean mustStop(Operation running) {
-    return running.type().startsWith(HelmWork.CHANGE)
-        && (!obstacles.admit(Activity.Repair)
-            || (chart.isWanted() && uninstallToken().equals(memory.attempt)));
+    return ReleaseScope.findChange(running)
+        .filter(
+            change ->
+                !obstacles.admit(Activity.Repair)
+                    || !findObsolete().containsAll(change.obsolete())
+                    || claims.findPendingSuccessor(false).isPresent())
+        .isPresent();
   }
 
   private boolean isInitialized() {
@@ -163,7 +171,8 @@ final class ReleaseStep {
     Installed installed = memory.installed;
     HelmWork.Rendered rendered = memory.rendered;
     boolean same = installed != null && installed.digest().equals(rendered.digest());
-    if (same && isIntact()) {
+    boolean renamed = !chart.isOnce() && !claims.place().equals(memory.deployed);
+    if (same && !renamed && isIntact()) {
       memory.installed =
           new Installed(
               installed.digest(),
@@ -176,60 +185,105 @@ final class ReleaseStep {
     }
     boolean edited =
         installed == null
+            || renamed
             || !(same || chart.isOnce() || installed.digest().equals(rendered.formerDigest()));
     String token = edited ? rendered.formerDigest() : installed.token();
     boolean takesBack = memory.attempt != null && !memory.attempt.equals(token);
     if (mayChange(
         edited || takesBack,
         token,
-        "Release " + chart.place() + " is to get version " + chart.version() + " and its values")) {
-      if (!memory.places.contains(chart.place())) {
-        memory.places.add(chart.place());
+        "Release "
+            + claims.place()
+            + " is to get version "
+            + chart.version()
+            + " and its values")) {
+      if (!memory.places.contains(claims.place())) {
+        memory.places.add(claims.place());
       }
       change(
           new HelmWork.Change(
-              chart.name(), findObsolete(), render, rendered.digest(), RestoreCount.of(snapshot)),
+              chart.name(),
+              findObsolete(),
+              render,
+              rendered.digest(),
+              RestoreCount.of(snapshot),
+              claims.place(),
+              memory.deployed,
+              claims.findSearch().orElse(null)),
           token,
           inputs,
-          "Helm installs version %s as release %s".formatted(chart.version(), chart.place()));
+          "Helm installs version %s as release %s".formatted(chart.version(), claims.place()));
     }
   }
 
-  /** A release that another chart wants is handed over, and not uninstalled. */
+  /** The releases to uninstall. Every uninstall comes from this list. */
   private List<Place> findObsolete() {
-    return memory.places.stream()
-        .filter(
-            place ->
-                !chart.isOnce() && wanted.stream().noneMatch(other -> other.place().equals(place)))
-        .toList();
+    return askGuard().isPresent()
+        ? List.of()
+        : memory.places.stream().filter(this::isUnwanted).toList();
   }
 
-  private String uninstallToken() {
-    return ChildNames.suffix(16, scope.uid(), "uninstall");
+  /** Why the deployed release stays although no chart wants it. */
+  private Optional<String> findHold() {
+    return memory.findDeployed().filter(this::isUnwanted).flatMap(place -> askGuard());
+  }
+
+  private Optional<String> askGuard() {
+    return UninstallGuard.findHold(
+        cluster.getMetadata(), chart.kept(), scope.object().getMetadata());
+  }
+
+  private boolean isUnwanted(Place place) {
+    return !chart.isOnce() && !claims.isWanted(place);
+  }
+
+  private void showHold(String cause, String hold) {
+    scope.withdrawReport();
+    show(
+        AddonReason.UninstallHeld,
+        "%s, but release %s stays because %s. Revert the change, or annotate HelmReleaseProxy %s with %s=true to uninstall. Delete that object to leave the release unmanaged"
+            .formatted(
+                cause,
+                memory.deployed,
+                hold,
+                scope.object().getMetadata().getName(),
+                Protection.ALLOW_DELETION));
   }
 
   private void uninstall() {
+    String cause =
+        "HelmChartProxy "
+            + chart.name()
+            + (chart.deleted() ? " is deleted" : " no longer selects the Cluster");
     List<Place> obsolete = findObsolete();
-    if (obsolete.isEmpty()) {
-      scope.drop("HelmChartProxy " + chart.name() + " no longer selects the Cluster");
-    } else if (chart.deleted() && chart.kept()) {
-      scope.drop(
-          "HelmChartProxy " + chart.name() + " is deleted, and leaves its release installed");
-    } else if (chart.deleted()
-        && chart.selects()
-        && Protection.isOn(cluster.getMetadata().getAnnotations())) {
-      scope.withdrawReport();
+    Optional<ChartView> successor = claims.findPendingSuccessor(!obsolete.isEmpty());
+    Optional<String> hold = findHold();
+    String token = ChildNames.suffix(16, scope.uid(), "uninstall");
+    if (successor.isPresent()) {
+      // One permit covers both releases.
+      report(Distance.OUTDATED, token);
       show(
-          AddonReason.UninstallHeld,
-          "HelmChartProxy %s is deleted, but the Cluster is protected. To uninstall, take the Cluster out of spec.clusterSelector. To keep the release, delete this HelmReleaseProxy"
-              .formatted(chart.name()));
-    } else if (mayChange(
-        true, uninstallToken(), "Release " + obsolete.get(0) + " is to be uninstalled")) {
-      change(
-          new HelmWork.Change(chart.name(), obsolete, null, null, 0),
-          uninstallToken(),
-          chart.revision(),
-          "Helm uninstalls release " + obsolete.get(0));
+          AddonReason.HelmReleasePending,
+          "%s. Its release stays until HelmChartProxy %s can replace it"
+              .formatted(cause, successor.get().name()));
+    } else if (hold.isPresent() && !(chart.deleted() && chart.kept())) {
+      showHold(cause, hold.get());
+    } else if (obsolete.isEmpty()) {
+      scope.drop(cause + (memory.deployed == null ? "" : ", and leaves its release installed"));
+    } else {
+      Place first = obsolete.get(0);
+      boolean deployed = first.equals(memory.deployed);
+      if (mayChange(
+          true,
+          token,
+          (deployed ? "Release " : "Any failed install of ") + first + " is to be uninstalled")) {
+        change(
+            new HelmWork.Change(
+                chart.name(), obsolete, null, null, 0, first, memory.deployed, null),
+            token,
+            chart.revision(),
+            "Helm uninstalls " + (deployed ? "release " : "any failed install of ") + first);
+      }
     }
   }
 
@@ -289,7 +343,7 @@ final class ReleaseStep {
     } else {
       scope.begin(
           HelmWork.CHECK,
-          new HelmWork.Check(chart.place(), chart.has("waitForJobs")),
+          new HelmWork.Check(claims.place(), chart.has("waitForJobs")),
           installed.digest(),
           "the release's workloads are checked");
     }

@@ -24,4 +24,8 @@ record Retry(String inputs, String reason, String message, int failures, Instant
         earlier + 1,
         now.plusSeconds(FIRST_SECONDS << Math.min(earlier, MOST_DOUBLINGS)));
   }
+
+  Retry withReason(AddonReason other) {
+    return new Retry(inputs, other.name(), message, failures, at);
+  }
 }

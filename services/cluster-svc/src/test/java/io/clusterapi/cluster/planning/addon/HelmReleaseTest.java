@@ -2,6 +2,7 @@ package io.clusterapi.cluster.planning.addon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.cluster.planning.ClusterWorld;
 import io.clusterapi.cluster.planning.rollout.RolloutStep;
 import io.clusterapi.cluster.planning.state.StoredJson;
@@ -20,7 +21,9 @@ import io.clusterapi.model.operations.EtcdRestore;
 import io.clusterapi.model.operations.MaintenanceWindow;
 import io.clusterapi.model.operations.Protection;
 import io.clusterapi.model.rollout.PendingChange;
+import io.clusterapi.model.rollout.ReleaseForecast;
 import io.clusterapi.model.rollout.RolloutAnnotations;
+import io.clusterapi.model.rollout.UninstallGuard;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +33,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The real planners of one cluster. The test plays the operations. */
 class HelmReleaseTest {
@@ -40,6 +45,7 @@ class HelmReleaseTest {
   private String waiting = "";
   private String failing = "none";
   private String hanging = "none";
+  private String failure = "Broken";
 
   @BeforeEach
   void create() {
@@ -135,7 +141,7 @@ class HelmReleaseTest {
       result = 1;
     }
     if (operation.type().startsWith(failing)) {
-      plane.fail(operation.id(), "Broken", "it is broken");
+      plane.fail(operation.id(), failure, "it is broken");
     } else {
       plane.succeed(operation.id(), StoredJson.text(result));
     }
@@ -310,7 +316,7 @@ class HelmReleaseTest {
     edit(
         HelmChartProxy.class,
         "net",
-        chart -> chart.getMetadata().setAnnotations(Map.of(ChartView.KEEP_RELEASES, "")));
+        chart -> chart.getMetadata().setAnnotations(Map.of(UninstallGuard.KEEP_RELEASES, "")));
     plane.delete(plane.sharedNamed(HelmChartProxy.class, "net").orElseThrow());
     assertThat(settle()).isEmpty();
     assertThat(plane.all(HelmReleaseProxy.class)).isEmpty();
@@ -333,5 +339,179 @@ class HelmReleaseTest {
     assertThat(setValues("b")).isEmpty();
     assertThat(unlabel()).isEmpty();
     assertThat(plane.all(HelmReleaseProxy.class)).isEmpty();
+  }
+
+  private List<String> editChart(String name, Consumer<HelmChartProxy> change) {
+    return edit(HelmChartProxy.class, name, change);
+  }
+
+  private List<String> deleteChart(String name) {
+    plane.delete(plane.sharedNamed(HelmChartProxy.class, name).orElseThrow());
+    return settle();
+  }
+
+  private List<String> protect() {
+    return edit(
+        Cluster.class,
+        "c1",
+        cluster -> cluster.getMetadata().setAnnotations(Map.of(Protection.ANNOTATION, "true")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, label",
+    "true, selector",
+    "true, name",
+    "true, namespace",
+    "true, deletion",
+    "false, label",
+    "false, selector",
+    "false, name",
+    "false, namespace"
+  })
+  void eachCauseOfAnUninstallPassesTheGuard(boolean protection, String cause) {
+    start();
+    if (protection) {
+      protect();
+    } else {
+      editChart(
+          "net",
+          chart -> chart.getMetadata().setAnnotations(Map.of(UninstallGuard.KEEP_RELEASES, "")));
+    }
+    List<String> held =
+        switch (cause) {
+          case "label" -> unlabel();
+          case "selector" ->
+              editChart(
+                  "net", chart -> chart.getSpec().clusterSelector.setMatchLabels(Map.of("a", "b")));
+          case "name" -> editChart("net", chart -> chart.getSpec().releaseName = "other");
+          case "namespace" -> editChart("net", chart -> chart.getSpec().namespace = "other");
+          default -> deleteChart("net");
+        };
+    assertThat(held).isEmpty();
+    assertThat(reason("net")).isEqualTo("UninstallHeld");
+    assertThat(
+            edit(
+                HelmReleaseProxy.class,
+                ReleasePlanner.nameOf("net", "c1"),
+                release ->
+                    release
+                        .getMetadata()
+                        .setAnnotations(Map.of(Protection.ALLOW_DELETION, "true"))))
+        .startsWith("uninstall ns/net");
+    assertThat(plane.all(HelmReleaseProxy.class))
+        .noneMatch(
+            release ->
+                Mapper.valueToTree(release)
+                    .at("/metadata/annotations")
+                    .has(Protection.ALLOW_DELETION));
+  }
+
+  @Test
+  void aRestoredLabelNeedsNeitherHelmNorAPermit() {
+    start();
+    protect();
+    unlabel();
+    freeze();
+    assertThat(
+            edit(
+                Cluster.class,
+                "c1",
+                cluster -> cluster.getMetadata().setLabels(Map.of("cni", "calico"))))
+        .isEmpty();
+    assertThat(reason("net")).isEqualTo("Ready");
+  }
+
+  @Test
+  void protectionCancelsAnUninstallThatWaitsForAProcess() {
+    start();
+    hanging = HelmWork.CHANGE;
+    unlabel();
+    hanging = "none";
+    assertThat(protect()).isEmpty();
+  }
+
+  @Test
+  void aSuccessorWithoutAReleaseNameInheritsTheRelease() {
+    start();
+    addChart("next", "''");
+    assertThat(deleteChart("net")).containsExactly("next a@v1.35.3");
+    assertThat(deleteChart("next")).containsExactly("uninstall ns/net");
+  }
+
+  @Test
+  void aSecondInstanceOfTheChartIsNoSuccessor() {
+    start();
+    addChart("next", "''");
+    settle();
+    assertThat(deleteChart("net")).containsExactly("uninstall ns/net");
+  }
+
+  @Test
+  void aReleaseStaysWhileItsReplacementUnderAnotherNameLacksItsChart() {
+    start();
+    failing = HelmWork.CHANGE;
+    failure = "ChartUnavailable";
+    addChart("next", "next");
+    assertThat(deleteChart("net")).containsExactly("next a@v1.35.3");
+    failure = "HelmInstallOrUpgradeFailed";
+    assertThat(pass(5)).contains("uninstall ns/net");
+  }
+
+  @Test
+  void aFailedUninstallHasItsOwnReason() {
+    start();
+    failing = HelmWork.CHANGE;
+    failure = "HelmInstallOrUpgradeFailed";
+    unlabel();
+    assertThat(reason("net")).isEqualTo("HelmReleaseDeletionFailed");
+  }
+
+  @Test
+  void aMemoryOfRelease06OwnsOnlyWhatItInstalled() {
+    String places = "{places: [{namespace: ns, name: a}, {namespace: ns, name: b}], ";
+    Map.of(
+            "attempt: t}",
+            "null",
+            "attempt: t, installed: {digest: d}}",
+            "ns/a",
+            "installed: {digest: d}}",
+            "ns/b")
+        .forEach(
+            (rest, owned) -> {
+              ReleaseMemory stored =
+                  Mapper.value(Manifests.value(places + rest, Limits.DEFAULT), ReleaseMemory.class);
+              assertThat(String.valueOf(stored.copy().deployed)).isEqualTo(owned);
+            });
+  }
+
+  @Test
+  void aPreviewAgreesWithTheGuardAndTheHandover() {
+    start();
+    assertThat(preview("net", "other"))
+        .containsExactly(
+            "Helm uninstalls release ns/net of HelmChartProxy net.",
+            "Helm installs release ns/other of HelmChartProxy net.");
+    protect();
+    assertThat(preview("net", "other"))
+        .containsExactly(
+            "Release ns/net of HelmChartProxy net stays installed, because the Cluster is protected.");
+    assertThat(preview("next", ""))
+        .containsExactly("Helm upgrades release ns/net of HelmChartProxy next.");
+  }
+
+  private List<String> preview(String name, String release) {
+    Optional<ObjectNode> cluster = Optional.of(Mapper.valueToTree(world.cluster()));
+    ObjectNode chart =
+        Mapper.valueToTree(plane.sharedNamed(HelmChartProxy.class, "net").orElseThrow());
+    ObjectNode next = chart.deepCopy();
+    next.withObject("/metadata").put("name", name);
+    next.withObject("/spec").put("releaseName", release);
+    return ReleaseForecast.between(
+        cluster,
+        List.of(chart),
+        cluster,
+        List.of(next),
+        plane.all(HelmReleaseProxy.class).stream().map(Mapper::valueToTree).toList());
   }
 }

@@ -1,0 +1,173 @@
+package io.clusterapi.e2e.daytwo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.e2e.stack.ClassCluster;
+import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.Simulated;
+import io.clusterapi.e2e.stack.Stack;
+import io.clusterapi.e2e.stack.TestCluster;
+import io.clusterapi.e2e.stack.WorkloadCluster;
+import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.manifest.Limits;
+import io.clusterapi.model.manifest.ManifestObject;
+import io.clusterapi.model.manifest.Manifests;
+import io.clusterapi.simulation.replacement.HelmStub;
+import io.clusterapi.simulator.http.Charts;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Which releases the management plane adopts, hands over and uninstalls. */
+@Tag("ci")
+@Simulated
+class ReleaseOwnershipTest {
+  private static final String ADDONS = "addons.cluster.x-k8s.io/v1alpha1";
+  private static final String CHART = "HelmChartProxy";
+  private static final String RELEASE = "HelmReleaseProxy";
+  private static final String SYSTEM = "kube-system";
+  private static final String GENERATED = "cilium-1-1798900000";
+  private final Stack stack;
+  private TestCluster cluster;
+  private KubernetesClient inside;
+
+  ReleaseOwnershipTest(Stack stack) {
+    this.stack = stack;
+  }
+
+  @AfterEach
+  void deleteTheCluster() throws InterruptedException {
+    inside.close();
+    cluster.delete();
+    cluster.awaitGone();
+  }
+
+  @Test
+  void aLabelHandsTheReleaseOverInPlace() throws Exception {
+    create("chart-switched-by-label.yaml", "switched", "switch");
+    awaitReleases("network-current Ready");
+    String agent = findAgent().orElseThrow();
+    editChart("network-next", "version: 1.20.9");
+    label("next");
+    awaitReleases("network-current ChartUnavailable");
+    editChart("network-next", "version: 1.20.0");
+    awaitReleases("network-current Ready");
+
+    String proxy = stack.api().names(ADDONS, RELEASE, cluster.namespace()).get(0);
+    stack.api().delete(ADDONS, RELEASE, cluster.namespace(), proxy);
+    awaitReleases("network-current Ready");
+    assertThat(findAgent()).hasValue(agent);
+
+    label("none");
+    awaitReleases();
+    assertThat(findAgent()).isEmpty();
+  }
+
+  @Test
+  void aGeneratedNameIsAdopted() throws Exception {
+    create("chart-generated-name.yaml", "generated", "heir");
+    installByHand(GENERATED, "cilium-1.20.0");
+    installByHand("vsphere-csi-1798900000", "vsphere-csi-3.8.1");
+    String agent = findAgent().orElseThrow();
+    label("inherited");
+    awaitReleases(GENERATED + " Ready");
+    assertThat(findAgent()).hasValue(agent);
+  }
+
+  @Test
+  void onlyItsOwnReleaseIsUninstalled() throws Exception {
+    create("chart-generated-name.yaml", "foreign", "heir");
+    editChart("inherited", "valuesTemplate: 'failingHook: true'");
+    failAndDeselect("inherited HelmInstallOrUpgradeFailed");
+    assertThat(findAgent()).as("after its own failed install").isEmpty();
+
+    installByHand("db", "cilium-1.20.0");
+    String agent = findAgent().orElseThrow();
+    // A release with a chosen name may be another instance of the chart.
+    failAndDeselect("inherited HelmInstallOrUpgradeFailed");
+    editChart("inherited", "releaseName: db, repoURL: 'https://charts.invalid'");
+    failAndDeselect("db RepositoryNotAllowed");
+    assertThat(findAgent()).as("after a rejected chart").hasValue(agent);
+    editChart("inherited", "repoURL: 'https://helm.cilium.io'");
+    failAndDeselect("db HelmInstallOrUpgradeFailed");
+    assertThat(findAgent()).as("after a failed adoption").hasValue(agent);
+  }
+
+  private void failAndDeselect(String failure) {
+    label("inherited");
+    awaitReleases(failure);
+    label("none");
+    awaitReleases();
+  }
+
+  private void create(String file, String namespace, String name) throws Exception {
+    for (ManifestObject object :
+        Manifests.read(
+            Files.readString(Settings.reportedInputs("managed").resolve(file)), Limits.DEFAULT)) {
+      object.tree().withObject("/metadata").put("namespace", namespace);
+      stack.api().apply(object.tree());
+    }
+    cluster = new TestCluster(stack, namespace, name).awaitReady(1, 0);
+    inside = WorkloadCluster.client(cluster);
+  }
+
+  private void installByHand(String release, String chart) throws IOException {
+    byte[] archive = Charts.find("/charts/" + chart + ".tgz").orElseThrow();
+    assertThat(new HelmStub(inside, SYSTEM, release).deploy(archive, "Install complete", false))
+        .isEmpty();
+  }
+
+  private void label(String network) {
+    stack
+        .api()
+        .patch(
+            TestCluster.CORE,
+            "Cluster",
+            cluster.namespace(),
+            cluster.name(),
+            ClassCluster.yaml("metadata: {labels: {network: " + network + "}}"));
+  }
+
+  private void editChart(String name, String spec) {
+    stack
+        .api()
+        .patch(ADDONS, CHART, cluster.namespace(), name, ClassCluster.yaml("spec: {" + spec + "}"));
+  }
+
+  private Optional<String> findAgent() {
+    return Optional.ofNullable(
+            inside.apps().daemonSets().inNamespace(SYSTEM).withName("simulated-cilium").get())
+        .map(agent -> agent.getMetadata().getUid());
+  }
+
+  private void awaitReleases(String... states) {
+    Awaitility.await()
+        .atMost(Duration.ofSeconds(30))
+        .pollInterval(Duration.ofSeconds(2))
+        .untilAsserted(
+            () -> {
+              List<ObjectNode> releases =
+                  stack.api().list(ADDONS, RELEASE, cluster.namespace()).items();
+              assertThat(releases)
+                  .as(
+                      "%s",
+                      releases.stream()
+                          .map(release -> release.at("/status/conditions/0/message"))
+                          .toList())
+                  .map(
+                      release ->
+                          release.at("/spec/releaseName").asText()
+                              + " "
+                              + Conditions.reason(Conditions.read(release), "Ready"))
+                  .containsExactly(states);
+            });
+  }
+}

@@ -1,0 +1,45 @@
+package io.clusterapi.model.rollout;
+
+import io.clusterapi.model.addons.HelmChartProxy;
+import io.clusterapi.model.operations.Protection;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Decides whether a Helm release may be uninstalled, whatever the cause. The planner and the
+ * previews both ask it.
+ */
+public final class UninstallGuard {
+  /** The annotation of a HelmChartProxy whose releases stay installed. */
+  public static final String KEEP_RELEASES = "addons.clusterapi.io/keep-releases";
+
+  private UninstallGuard() {}
+
+  public static boolean keepsReleases(HelmChartProxy chart) {
+    return annotationsOf(chart.getMetadata()).containsKey(KEEP_RELEASES);
+  }
+
+  /**
+   * Returns why the release must stay.
+   *
+   * @param kept whether its chart {@link #keepsReleases}
+   * @param release the metadata of its HelmReleaseProxy
+   */
+  public static Optional<String> findHold(ObjectMeta cluster, boolean kept, ObjectMeta release) {
+    if ("true".equals(annotationsOf(release).get(Protection.ALLOW_DELETION))) {
+      return Optional.empty();
+    }
+    if (Protection.isOn(cluster.getAnnotations())) {
+      return Optional.of("the Cluster is protected");
+    }
+    return kept
+        ? Optional.of("the HelmChartProxy has the annotation " + KEEP_RELEASES)
+        : Optional.empty();
+  }
+
+  private static Map<String, String> annotationsOf(ObjectMeta metadata) {
+    return Objects.requireNonNullElse(metadata.getAnnotations(), Map.of());
+  }
+}
