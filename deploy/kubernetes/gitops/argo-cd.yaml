@@ -35,6 +35,24 @@ data:
     if get('TopologyReconciled').status == 'False' then return {status = 'Progressing', message = explain('TopologyReconciled')} end
     if get('ControlPlaneMachinesUpToDate').status ~= 'True' then return {status = 'Progressing', message = explain('ControlPlaneMachinesUpToDate')} end
     if get('WorkerMachinesUpToDate').status ~= 'True' then return {status = 'Progressing', message = explain('WorkerMachinesUpToDate')} end
+    if get('Reconciling').status == 'True' then return {status = 'Progressing', message = explain('Reconciling')} end
+    return {status = 'Healthy'}
+  resource.customizations.health.cluster.x-k8s.io_ClusterClass: |
+    local status = obj.status or {}
+    local function get(name)
+      for _, c in ipairs((status.v1beta2 or status).conditions or {}) do
+        if c.type == name then return c end
+      end
+      return {}
+    end
+    local function explain(name)
+      local c = get(name)
+      return name .. ': ' .. (c.message ~= '' and c.message or c.reason or 'not reported yet')
+    end
+    if obj.metadata.deletionTimestamp ~= nil then return {status = 'Progressing', message = 'Being deleted'} end
+    if status.observedGeneration ~= obj.metadata.generation or (status.v1beta2 or status).conditions == nil then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if get('VariablesReady').status == 'False' then return {status = 'Degraded', message = explain('VariablesReady')} end
+    if get('VariablesReady').status ~= 'True' then return {status = 'Progressing', message = explain('VariablesReady')} end
     return {status = 'Healthy'}
   resource.customizations.health.cluster.x-k8s.io_MachineDeployment: |
     local status = obj.status or {}
@@ -61,6 +79,7 @@ data:
     if get('MachinesReady').status ~= 'True' then return {status = 'Progressing', message = explain('MachinesReady')} end
     if get('RollingOut').reason == 'RolloutHeld' then return {status = 'Healthy', message = explain('RollingOut')} end
     if get('MachinesUpToDate').status ~= 'True' then return {status = 'Progressing', message = explain('MachinesUpToDate')} end
+    if get('Reconciling').status == 'True' then return {status = 'Progressing', message = explain('Reconciling')} end
     return {status = 'Healthy'}
   resource.customizations.health.cluster.x-k8s.io_MachinePool: |
     local status = obj.status or {}
@@ -87,6 +106,41 @@ data:
     if get('MachinesReady').status ~= 'True' then return {status = 'Progressing', message = explain('MachinesReady')} end
     if get('RollingOut').reason == 'RolloutHeld' then return {status = 'Healthy', message = explain('RollingOut')} end
     if get('MachinesUpToDate').status ~= 'True' then return {status = 'Progressing', message = explain('MachinesUpToDate')} end
+    if get('Reconciling').status == 'True' then return {status = 'Progressing', message = explain('Reconciling')} end
+    return {status = 'Healthy'}
+  resource.customizations.health.cluster.x-k8s.io_MachineHealthCheck: |
+    local status = obj.status or {}
+    local function get(name)
+      for _, c in ipairs((status.v1beta2 or status).conditions or {}) do
+        if c.type == name then return c end
+      end
+      return {}
+    end
+    local function explain(name)
+      local c = get(name)
+      return name .. ': ' .. (c.message ~= '' and c.message or c.reason or 'not reported yet')
+    end
+    if obj.metadata.deletionTimestamp ~= nil then return {status = 'Progressing', message = 'Being deleted'} end
+    if status.observedGeneration ~= obj.metadata.generation or (status.v1beta2 or status).conditions == nil then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if get('Paused').status == 'True' then return {status = 'Healthy', message = explain('Paused')} end
+    if get('RemediationAllowed').status == 'False' then return {status = 'Progressing', message = explain('RemediationAllowed')} end
+    if (status.currentHealthy or 0) < (status.expectedMachines or 0) then return {status = 'Progressing', message = 'Waiting for healthy Machines'} end
+    return {status = 'Healthy'}
+  resource.customizations.health.bootstrap.cluster.x-k8s.io_KubeadmConfig: |
+    local status = obj.status or {}
+    local function get(name)
+      for _, c in ipairs((status.v1beta2 or status).conditions or {}) do
+        if c.type == name then return c end
+      end
+      return {}
+    end
+    local function explain(name)
+      local c = get(name)
+      return name .. ': ' .. (c.message ~= '' and c.message or c.reason or 'not reported yet')
+    end
+    if obj.metadata.deletionTimestamp ~= nil then return {status = 'Progressing', message = 'Being deleted'} end
+    if status.observedGeneration ~= obj.metadata.generation or (status.v1beta2 or status).conditions == nil then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if get('Ready').status ~= 'True' then return {status = 'Progressing', message = explain('Ready')} end
     return {status = 'Healthy'}
   resource.customizations.health.controlplane.cluster.x-k8s.io_KubeadmControlPlane: |
     local status = obj.status or {}
@@ -113,6 +167,41 @@ data:
     if get('MachinesReady').status ~= 'True' then return {status = 'Progressing', message = explain('MachinesReady')} end
     if get('RollingOut').reason == 'RolloutHeld' then return {status = 'Healthy', message = explain('RollingOut')} end
     if get('MachinesUpToDate').status ~= 'True' then return {status = 'Progressing', message = explain('MachinesUpToDate')} end
+    if get('Reconciling').status == 'True' then return {status = 'Progressing', message = explain('Reconciling')} end
+    return {status = 'Healthy'}
+  resource.customizations.health.addons.cluster.x-k8s.io_ClusterResourceSet: |
+    local status = obj.status or {}
+    local function get(name)
+      for _, c in ipairs((status.v1beta2 or status).conditions or {}) do
+        if c.type == name then return c end
+      end
+      return {}
+    end
+    local function explain(name)
+      local c = get(name)
+      return name .. ': ' .. (c.message ~= '' and c.message or c.reason or 'not reported yet')
+    end
+    if obj.metadata.deletionTimestamp ~= nil then return {status = 'Progressing', message = 'Being deleted'} end
+    if (status.observedGeneration or obj.metadata.generation) ~= obj.metadata.generation then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if get('ResourcesApplied').status == 'False' then return {status = 'Healthy', message = explain('ResourcesApplied')} end
+    return {status = 'Healthy'}
+  resource.customizations.health.addons.cluster.x-k8s.io_HelmChartProxy: |
+    local status = obj.status or {}
+    local function get(name)
+      for _, c in ipairs((status.v1beta2 or status).conditions or {}) do
+        if c.type == name then return c end
+      end
+      return {}
+    end
+    local function explain(name)
+      local c = get(name)
+      return name .. ': ' .. (c.message ~= '' and c.message or c.reason or 'not reported yet')
+    end
+    if obj.metadata.deletionTimestamp ~= nil then return {status = 'Progressing', message = 'Being deleted'} end
+    if status.observedGeneration ~= obj.metadata.generation or (status.v1beta2 or status).conditions == nil then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if get('Ready').reason == 'HelmReleaseNotReady' or get('Ready').reason == 'ReleaseConflict' or get('Ready').reason == 'ValueParsingFailed' or get('Ready').reason == 'GetCredentialsFailed' or get('Ready').reason == 'RepositoryNotAllowed' or get('Ready').reason == 'ChartUnavailable' or get('Ready').reason == 'ChartRefused' or get('Ready').reason == 'HelmLimitExceeded' or get('Ready').reason == 'HelmInstallOrUpgradeFailed' or get('Ready').reason == 'HelmReleaseDeletionFailed' then return {status = 'Degraded', message = explain('Ready')} end
+    if get('Ready').reason == 'RolloutHeld' or get('Ready').reason == 'UninstallHeld' then return {status = 'Healthy', message = explain('Ready')} end
+    if get('Ready').status ~= 'True' then return {status = 'Progressing', message = explain('Ready')} end
     return {status = 'Healthy'}
   resource.customizations.health.operations.clusterapi.io_SnapshotStore: |
     local status = obj.status or {}
@@ -283,5 +372,175 @@ data:
     if obj.metadata.deletionTimestamp ~= nil then return {status = 'Progressing', message = 'Being deleted'} end
     if status.observedGeneration ~= obj.metadata.generation or (status.v1beta2 or status).conditions == nil then return {status = 'Progressing', message = 'Waiting for the controller'} end
     if get('Stalled').status == 'True' then return {status = 'Degraded', message = explain('Stalled')} end
+    if get('Ready').status ~= 'True' then return {status = 'Progressing', message = explain('Ready')} end
+    return {status = 'Healthy'}
+  resource.customizations.health.infrastructure.cluster.x-k8s.io_AWSCluster: |
+    local status = obj.status or {}
+    local function get(name)
+      for _, c in ipairs((status.v1beta2 or status).conditions or {}) do
+        if c.type == name then return c end
+      end
+      return {}
+    end
+    local function explain(name)
+      local c = get(name)
+      return name .. ': ' .. (c.message ~= '' and c.message or c.reason or 'not reported yet')
+    end
+    if obj.metadata.deletionTimestamp ~= nil then return {status = 'Progressing', message = 'Being deleted'} end
+    if (status.observedGeneration or obj.metadata.generation) ~= obj.metadata.generation then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if (status.v1beta2 or status).conditions == nil then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if get('Ready').status ~= 'True' then return {status = 'Progressing', message = explain('Ready')} end
+    return {status = 'Healthy'}
+  resource.customizations.health.infrastructure.cluster.x-k8s.io_AWSMachinePool: |
+    local status = obj.status or {}
+    local function get(name)
+      for _, c in ipairs((status.v1beta2 or status).conditions or {}) do
+        if c.type == name then return c end
+      end
+      return {}
+    end
+    local function explain(name)
+      local c = get(name)
+      return name .. ': ' .. (c.message ~= '' and c.message or c.reason or 'not reported yet')
+    end
+    if obj.metadata.deletionTimestamp ~= nil then return {status = 'Progressing', message = 'Being deleted'} end
+    if (status.observedGeneration or obj.metadata.generation) ~= obj.metadata.generation then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if (status.v1beta2 or status).conditions == nil then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if get('Ready').status ~= 'True' then return {status = 'Progressing', message = explain('Ready')} end
+    return {status = 'Healthy'}
+  resource.customizations.health.infrastructure.cluster.x-k8s.io_VSphereCluster: |
+    local status = obj.status or {}
+    local function get(name)
+      for _, c in ipairs((status.v1beta2 or status).conditions or {}) do
+        if c.type == name then return c end
+      end
+      return {}
+    end
+    local function explain(name)
+      local c = get(name)
+      return name .. ': ' .. (c.message ~= '' and c.message or c.reason or 'not reported yet')
+    end
+    if obj.metadata.deletionTimestamp ~= nil then return {status = 'Progressing', message = 'Being deleted'} end
+    if (status.observedGeneration or obj.metadata.generation) ~= obj.metadata.generation then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if (status.v1beta2 or status).conditions == nil then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if get('Ready').status ~= 'True' then return {status = 'Progressing', message = explain('Ready')} end
+    return {status = 'Healthy'}
+  resource.customizations.health.infrastructure.cluster.x-k8s.io_AzureCluster: |
+    local status = obj.status or {}
+    local function get(name)
+      for _, c in ipairs((status.v1beta2 or status).conditions or {}) do
+        if c.type == name then return c end
+      end
+      return {}
+    end
+    local function explain(name)
+      local c = get(name)
+      return name .. ': ' .. (c.message ~= '' and c.message or c.reason or 'not reported yet')
+    end
+    if obj.metadata.deletionTimestamp ~= nil then return {status = 'Progressing', message = 'Being deleted'} end
+    if (status.observedGeneration or obj.metadata.generation) ~= obj.metadata.generation then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if (status.v1beta2 or status).conditions == nil then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if get('Ready').status ~= 'True' then return {status = 'Progressing', message = explain('Ready')} end
+    return {status = 'Healthy'}
+  resource.customizations.health.infrastructure.cluster.x-k8s.io_AzureMachinePool: |
+    local status = obj.status or {}
+    local function get(name)
+      for _, c in ipairs((status.v1beta2 or status).conditions or {}) do
+        if c.type == name then return c end
+      end
+      return {}
+    end
+    local function explain(name)
+      local c = get(name)
+      return name .. ': ' .. (c.message ~= '' and c.message or c.reason or 'not reported yet')
+    end
+    if obj.metadata.deletionTimestamp ~= nil then return {status = 'Progressing', message = 'Being deleted'} end
+    if (status.observedGeneration or obj.metadata.generation) ~= obj.metadata.generation then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if (status.v1beta2 or status).conditions == nil then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if get('Ready').status ~= 'True' then return {status = 'Progressing', message = explain('Ready')} end
+    return {status = 'Healthy'}
+  resource.customizations.health.infrastructure.cluster.x-k8s.io_AzureASOManagedCluster: |
+    local status = obj.status or {}
+    local function get(name)
+      for _, c in ipairs((status.v1beta2 or status).conditions or {}) do
+        if c.type == name then return c end
+      end
+      return {}
+    end
+    local function explain(name)
+      local c = get(name)
+      return name .. ': ' .. (c.message ~= '' and c.message or c.reason or 'not reported yet')
+    end
+    if obj.metadata.deletionTimestamp ~= nil then return {status = 'Progressing', message = 'Being deleted'} end
+    if (status.observedGeneration or obj.metadata.generation) ~= obj.metadata.generation then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if (status.v1beta2 or status).conditions == nil then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if get('Ready').status ~= 'True' then return {status = 'Progressing', message = explain('Ready')} end
+    return {status = 'Healthy'}
+  resource.customizations.health.infrastructure.cluster.x-k8s.io_AzureASOManagedControlPlane: |
+    local status = obj.status or {}
+    local function get(name)
+      for _, c in ipairs((status.v1beta2 or status).conditions or {}) do
+        if c.type == name then return c end
+      end
+      return {}
+    end
+    local function explain(name)
+      local c = get(name)
+      return name .. ': ' .. (c.message ~= '' and c.message or c.reason or 'not reported yet')
+    end
+    if obj.metadata.deletionTimestamp ~= nil then return {status = 'Progressing', message = 'Being deleted'} end
+    if (status.observedGeneration or obj.metadata.generation) ~= obj.metadata.generation then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if (status.v1beta2 or status).conditions == nil then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if get('Ready').status ~= 'True' then return {status = 'Progressing', message = explain('Ready')} end
+    return {status = 'Healthy'}
+  resource.customizations.health.infrastructure.cluster.x-k8s.io_AzureASOManagedMachinePool: |
+    local status = obj.status or {}
+    local function get(name)
+      for _, c in ipairs((status.v1beta2 or status).conditions or {}) do
+        if c.type == name then return c end
+      end
+      return {}
+    end
+    local function explain(name)
+      local c = get(name)
+      return name .. ': ' .. (c.message ~= '' and c.message or c.reason or 'not reported yet')
+    end
+    if obj.metadata.deletionTimestamp ~= nil then return {status = 'Progressing', message = 'Being deleted'} end
+    if (status.observedGeneration or obj.metadata.generation) ~= obj.metadata.generation then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if (status.v1beta2 or status).conditions == nil then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if get('Ready').status ~= 'True' then return {status = 'Progressing', message = explain('Ready')} end
+    return {status = 'Healthy'}
+  resource.customizations.health.infrastructure.cluster.x-k8s.io_MaasCluster: |
+    local status = obj.status or {}
+    local function get(name)
+      for _, c in ipairs((status.v1beta2 or status).conditions or {}) do
+        if c.type == name then return c end
+      end
+      return {}
+    end
+    local function explain(name)
+      local c = get(name)
+      return name .. ': ' .. (c.message ~= '' and c.message or c.reason or 'not reported yet')
+    end
+    if obj.metadata.deletionTimestamp ~= nil then return {status = 'Progressing', message = 'Being deleted'} end
+    if (status.observedGeneration or obj.metadata.generation) ~= obj.metadata.generation then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if (status.v1beta2 or status).conditions == nil then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if get('Ready').status ~= 'True' then return {status = 'Progressing', message = explain('Ready')} end
+    return {status = 'Healthy'}
+  resource.customizations.health.infrastructure.cluster.x-k8s.io_DevCluster: |
+    local status = obj.status or {}
+    local function get(name)
+      for _, c in ipairs((status.v1beta2 or status).conditions or {}) do
+        if c.type == name then return c end
+      end
+      return {}
+    end
+    local function explain(name)
+      local c = get(name)
+      return name .. ': ' .. (c.message ~= '' and c.message or c.reason or 'not reported yet')
+    end
+    if obj.metadata.deletionTimestamp ~= nil then return {status = 'Progressing', message = 'Being deleted'} end
+    if (status.observedGeneration or obj.metadata.generation) ~= obj.metadata.generation then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if (status.v1beta2 or status).conditions == nil then return {status = 'Progressing', message = 'Waiting for the controller'} end
     if get('Ready').status ~= 'True' then return {status = 'Progressing', message = explain('Ready')} end
     return {status = 'Healthy'}

@@ -38,6 +38,22 @@ spec:
         s.conditions.exists(c, c.type == 'TopologyReconciled' && c.status == 'False') ? false :
         !s.conditions.exists(c, c.type == 'ControlPlaneMachinesUpToDate' && c.status == 'True') ? false :
         !s.conditions.exists(c, c.type == 'WorkerMachinesUpToDate' && c.status == 'True') ? false :
+        s.conditions.exists(c, c.type == 'Reconciling' && c.status == 'True') ? false :
+        true)
+  - apiVersion: cluster.x-k8s.io/v1beta2
+    kind: ClusterClass
+    failed: |
+      [has(status.v1beta2) ? status.v1beta2 : status].all(s,
+        has(metadata.deletionTimestamp) ? false :
+        !has(status.observedGeneration) || !has(s.conditions) ? false :
+        s.conditions.exists(c, c.type == 'VariablesReady' && c.status == 'False') ? true :
+        false)
+    current: |
+      [has(status.v1beta2) ? status.v1beta2 : status].all(s,
+        has(metadata.deletionTimestamp) ? false :
+        !has(status.observedGeneration) || !has(s.conditions) ? false :
+        s.conditions.exists(c, c.type == 'VariablesReady' && c.status == 'False') ? false :
+        !s.conditions.exists(c, c.type == 'VariablesReady' && c.status == 'True') ? false :
         true)
   - apiVersion: cluster.x-k8s.io/v1beta2
     kind: MachineDeployment
@@ -64,6 +80,7 @@ spec:
         !s.conditions.exists(c, c.type == 'MachinesReady' && c.status == 'True') ? false :
         s.conditions.exists(c, c.type == 'RollingOut' && c.reason in ['RolloutHeld']) ? true :
         !s.conditions.exists(c, c.type == 'MachinesUpToDate' && c.status == 'True') ? false :
+        s.conditions.exists(c, c.type == 'Reconciling' && c.status == 'True') ? false :
         true)
   - apiVersion: cluster.x-k8s.io/v1beta2
     kind: MachinePool
@@ -90,6 +107,29 @@ spec:
         !s.conditions.exists(c, c.type == 'MachinesReady' && c.status == 'True') ? false :
         s.conditions.exists(c, c.type == 'RollingOut' && c.reason in ['RolloutHeld']) ? true :
         !s.conditions.exists(c, c.type == 'MachinesUpToDate' && c.status == 'True') ? false :
+        s.conditions.exists(c, c.type == 'Reconciling' && c.status == 'True') ? false :
+        true)
+  - apiVersion: cluster.x-k8s.io/v1beta2
+    kind: MachineHealthCheck
+    failed: |
+      false
+    current: |
+      [has(status.v1beta2) ? status.v1beta2 : status].all(s,
+        has(metadata.deletionTimestamp) ? false :
+        !has(status.observedGeneration) || !has(s.conditions) ? false :
+        s.conditions.exists(c, c.type == 'Paused' && c.status == 'True') ? true :
+        s.conditions.exists(c, c.type == 'RemediationAllowed' && c.status == 'False') ? false :
+        has(status.expectedMachines) && (has(status.currentHealthy) ? status.currentHealthy : 0) < status.expectedMachines ? false :
+        true)
+  - apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
+    kind: KubeadmConfig
+    failed: |
+      false
+    current: |
+      [has(status.v1beta2) ? status.v1beta2 : status].all(s,
+        has(metadata.deletionTimestamp) ? false :
+        !has(status.observedGeneration) || !has(s.conditions) ? false :
+        !s.conditions.exists(c, c.type == 'Ready' && c.status == 'True') ? false :
         true)
   - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
     kind: KubeadmControlPlane
@@ -116,6 +156,29 @@ spec:
         !s.conditions.exists(c, c.type == 'MachinesReady' && c.status == 'True') ? false :
         s.conditions.exists(c, c.type == 'RollingOut' && c.reason in ['RolloutHeld']) ? true :
         !s.conditions.exists(c, c.type == 'MachinesUpToDate' && c.status == 'True') ? false :
+        s.conditions.exists(c, c.type == 'Reconciling' && c.status == 'True') ? false :
+        true)
+  - apiVersion: addons.cluster.x-k8s.io/v1beta2
+    kind: ClusterResourceSet
+    failed: |
+      false
+    current: |
+      !has(metadata.deletionTimestamp)
+  - apiVersion: addons.cluster.x-k8s.io/v1alpha1
+    kind: HelmChartProxy
+    failed: |
+      [has(status.v1beta2) ? status.v1beta2 : status].all(s,
+        has(metadata.deletionTimestamp) ? false :
+        !has(status.observedGeneration) || !has(s.conditions) ? false :
+        s.conditions.exists(c, c.type == 'Ready' && c.reason in ['HelmReleaseNotReady', 'ReleaseConflict', 'ValueParsingFailed', 'GetCredentialsFailed', 'RepositoryNotAllowed', 'ChartUnavailable', 'ChartRefused', 'HelmLimitExceeded', 'HelmInstallOrUpgradeFailed', 'HelmReleaseDeletionFailed']) ? true :
+        false)
+    current: |
+      [has(status.v1beta2) ? status.v1beta2 : status].all(s,
+        has(metadata.deletionTimestamp) ? false :
+        !has(status.observedGeneration) || !has(s.conditions) ? false :
+        s.conditions.exists(c, c.type == 'Ready' && c.reason in ['HelmReleaseNotReady', 'ReleaseConflict', 'ValueParsingFailed', 'GetCredentialsFailed', 'RepositoryNotAllowed', 'ChartUnavailable', 'ChartRefused', 'HelmLimitExceeded', 'HelmInstallOrUpgradeFailed', 'HelmReleaseDeletionFailed']) ? false :
+        s.conditions.exists(c, c.type == 'Ready' && c.reason in ['RolloutHeld', 'UninstallHeld']) ? true :
+        !s.conditions.exists(c, c.type == 'Ready' && c.status == 'True') ? false :
         true)
   - apiVersion: operations.clusterapi.io/v1alpha1
     kind: SnapshotStore
@@ -226,8 +289,7 @@ spec:
   - apiVersion: operations.clusterapi.io/v1alpha1
     kind: RolloutPolicy
     failed: |
-      [has(status.v1beta2) ? status.v1beta2 : status].all(s,
-        false)
+      false
     current: |
       [has(status.v1beta2) ? status.v1beta2 : status].all(s,
         has(metadata.deletionTimestamp) ? false :
@@ -261,5 +323,105 @@ spec:
         has(metadata.deletionTimestamp) ? false :
         !has(status.observedGeneration) || !has(s.conditions) ? false :
         s.conditions.exists(c, c.type == 'Stalled' && c.status == 'True') ? false :
+        !s.conditions.exists(c, c.type == 'Ready' && c.status == 'True') ? false :
+        true)
+  - apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+    kind: AWSCluster
+    failed: |
+      false
+    current: |
+      [has(status.v1beta2) ? status.v1beta2 : status].all(s,
+        has(metadata.deletionTimestamp) ? false :
+        !has(s.conditions) ? false :
+        !s.conditions.exists(c, c.type == 'Ready' && c.status == 'True') ? false :
+        true)
+  - apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+    kind: AWSMachinePool
+    failed: |
+      false
+    current: |
+      [has(status.v1beta2) ? status.v1beta2 : status].all(s,
+        has(metadata.deletionTimestamp) ? false :
+        !has(s.conditions) ? false :
+        !s.conditions.exists(c, c.type == 'Ready' && c.status == 'True') ? false :
+        true)
+  - apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+    kind: VSphereCluster
+    failed: |
+      false
+    current: |
+      [has(status.v1beta2) ? status.v1beta2 : status].all(s,
+        has(metadata.deletionTimestamp) ? false :
+        !has(s.conditions) ? false :
+        !s.conditions.exists(c, c.type == 'Ready' && c.status == 'True') ? false :
+        true)
+  - apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
+    kind: AzureCluster
+    failed: |
+      false
+    current: |
+      [has(status.v1beta2) ? status.v1beta2 : status].all(s,
+        has(metadata.deletionTimestamp) ? false :
+        !has(s.conditions) ? false :
+        !s.conditions.exists(c, c.type == 'Ready' && c.status == 'True') ? false :
+        true)
+  - apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
+    kind: AzureMachinePool
+    failed: |
+      false
+    current: |
+      [has(status.v1beta2) ? status.v1beta2 : status].all(s,
+        has(metadata.deletionTimestamp) ? false :
+        !has(s.conditions) ? false :
+        !s.conditions.exists(c, c.type == 'Ready' && c.status == 'True') ? false :
+        true)
+  - apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
+    kind: AzureASOManagedCluster
+    failed: |
+      false
+    current: |
+      [has(status.v1beta2) ? status.v1beta2 : status].all(s,
+        has(metadata.deletionTimestamp) ? false :
+        !has(s.conditions) ? false :
+        !s.conditions.exists(c, c.type == 'Ready' && c.status == 'True') ? false :
+        true)
+  - apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
+    kind: AzureASOManagedControlPlane
+    failed: |
+      false
+    current: |
+      [has(status.v1beta2) ? status.v1beta2 : status].all(s,
+        has(metadata.deletionTimestamp) ? false :
+        !has(s.conditions) ? false :
+        !s.conditions.exists(c, c.type == 'Ready' && c.status == 'True') ? false :
+        true)
+  - apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
+    kind: AzureASOManagedMachinePool
+    failed: |
+      false
+    current: |
+      [has(status.v1beta2) ? status.v1beta2 : status].all(s,
+        has(metadata.deletionTimestamp) ? false :
+        !has(s.conditions) ? false :
+        !s.conditions.exists(c, c.type == 'Ready' && c.status == 'True') ? false :
+        true)
+  - apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
+    kind: MaasCluster
+    failed: |
+      false
+    current: |
+      [has(status.v1beta2) ? status.v1beta2 : status].all(s,
+        has(metadata.deletionTimestamp) ? false :
+        !has(s.conditions) ? false :
+        !s.conditions.exists(c, c.type == 'Ready' && c.status == 'True') ? false :
+        true)
+  - apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+    kind: DevCluster
+    failed: |
+      false
+    current: |
+      [has(status.v1beta2) ? status.v1beta2 : status].all(s,
+        has(metadata.deletionTimestamp) ? false :
+        !has(s.conditions) ? false :
         !s.conditions.exists(c, c.type == 'Ready' && c.status == 'True') ? false :
         true)

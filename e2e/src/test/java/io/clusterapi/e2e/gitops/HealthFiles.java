@@ -76,11 +76,16 @@ final class HealthFiles {
   }
 
   private static String expression(Kind kind, String status) {
-    List<Row> rows = HealthTable.rows(kind.kind());
+    List<Row> rows =
+        HealthTable.rows(kind.kind()).stream().filter(row -> !row.cel().isEmpty()).toList();
     boolean otherwise = Health.READY.flux.equals(status);
     int end = rows.size();
     while (end > 0 && rows.get(end - 1).health().flux.equals(status) == otherwise) {
       end--;
+    }
+    if (rows.subList(0, end).stream().allMatch(HealthTable.DELETING::equals)) {
+      // An expression that reads a missing status fails.
+      return otherwise ? "!" + HealthTable.DELETING.cel() : "false";
     }
     // Flux has no cel.bind, so a list of one element gives the value its name.
     return rows.subList(0, end).stream()

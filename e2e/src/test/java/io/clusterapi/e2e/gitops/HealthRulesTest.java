@@ -2,6 +2,7 @@ package io.clusterapi.e2e.gitops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.e2e.stack.ClassCluster;
 import io.clusterapi.model.Kind;
@@ -24,7 +25,7 @@ class HealthRulesTest {
   private static final String AT_REST =
       "Ready=True Available=True MachinesReady=True MachinesUpToDate=True ControlPlaneMachinesReady=True"
           + " WorkerMachinesReady=True ControlPlaneMachinesUpToDate=True WorkerMachinesUpToDate=True"
-          + " RollingOut=False ScalingUp=False ScalingDown=False Remediating=False ";
+          + " RollingOut=False ScalingUp=False ScalingDown=False Remediating=False VariablesReady=True ";
 
   private static Judge judge;
 
@@ -54,6 +55,14 @@ class HealthRulesTest {
     KubeadmControlPlane, RollingOut=True Stalled=True/DowngradeHeld, FAILED
     KubeadmControlPlane, Remediating=True, IN_PROGRESS
     MachinePool, FaultFree=False/KindNotServed, FAILED
+    Cluster, Reconciling=True, IN_PROGRESS
+    MachineHealthCheck, RemediationAllowed=False/TooManyUnhealthy, IN_PROGRESS
+    HelmChartProxy, Ready=False/ChartUnavailable, FAILED
+    HelmChartProxy, Ready=False/HelmReleasePending, IN_PROGRESS
+    HelmChartProxy, Ready=False/UninstallHeld, HELD
+    ClusterClass, VariablesReady=False, FAILED
+    ClusterResourceSet, ResourcesApplied=False, HELD
+    VSphereCluster, Ready=False, IN_PROGRESS
     EtcdRestore, Ready=False Reconciling=True, IN_PROGRESS
     UpgradeCheck, Ready=False Stalled=True, FAILED
     DeletionRequest, Ready=False/GracePeriod, HELD
@@ -100,9 +109,29 @@ class HealthRulesTest {
       for (Consumer<ObjectNode> flaw : flaws) {
         ObjectNode object = object(kind, "");
         flaw.accept(object);
-        assertThat(judge.judge(object).health()).as("%s", object).isEqualTo(Health.IN_PROGRESS);
+        assertThat(judge.judge(object).health())
+            .as("%s", object)
+            .isEqualTo(isUsual(object) ? Health.READY : Health.IN_PROGRESS);
       }
     }
+  }
+
+  /** A resource set may have no status, and an infrastructure object no observedGeneration. */
+  private static boolean isUsual(ObjectNode object) {
+    String kind = object.path("kind").asText();
+    JsonNode status = object.path("status");
+    return !status.has("observedGeneration")
+        ? kind.equals("ClusterResourceSet")
+            || (HealthTable.INFRASTRUCTURE.contains(kind) && status.has("conditions"))
+        : kind.equals("ClusterResourceSet") && !status.has("conditions");
+  }
+
+  @Test
+  void aHealthCheckWithNewMachinesIsInProgress() {
+    ObjectNode check = object(CurrentTopology.kind("MachineHealthCheck"), "");
+    check.withObject("/status").put("expectedMachines", 2).put("currentHealthy", 1);
+
+    assertThat(judge.judge(check).health()).isEqualTo(Health.IN_PROGRESS);
   }
 
   @Test

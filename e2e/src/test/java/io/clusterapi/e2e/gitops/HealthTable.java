@@ -4,12 +4,15 @@ import static io.clusterapi.e2e.gitops.Health.FAILED;
 import static io.clusterapi.e2e.gitops.Health.HELD;
 import static io.clusterapi.e2e.gitops.Health.IN_PROGRESS;
 
+import io.clusterapi.cluster.planning.addon.AddonReason;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.OperationKinds;
 import io.clusterapi.model.rollout.RolloutWait;
+import io.clusterapi.model.waiting.ReasonCatalog;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,7 +27,7 @@ final class HealthTable {
 
   private static final String TOPOLOGY = "TopologyReconciled";
 
-  private static final Row DELETING =
+  static final Row DELETING =
       new Row(
           IN_PROGRESS,
           "obj.metadata.deletionTimestamp ~= nil",
@@ -55,6 +58,42 @@ final class HealthTable {
           exists(TOPOLOGY, "c.observedGeneration != metadata.generation"),
           "'Waiting for the topology'");
 
+  /** For kinds that may report no observedGeneration. Flux compares the generations itself. */
+  private static final Row OUTDATED =
+      new Row(
+          IN_PROGRESS,
+          "(status.observedGeneration or obj.metadata.generation) ~= obj.metadata.generation",
+          "",
+          "'Waiting for the controller'");
+
+  private static final Row UNREPORTED =
+      new Row(
+          IN_PROGRESS,
+          "(status.v1beta2 or status).conditions == nil",
+          "!has(s.conditions)",
+          "'Waiting for the controller'");
+
+  private static final Row MACHINES_UNHEALTHY =
+      new Row(
+          IN_PROGRESS,
+          "(status.currentHealthy or 0) < (status.expectedMachines or 0)",
+          "has(status.expectedMachines) && (has(status.currentHealthy) ? status.currentHealthy : 0) < status.expectedMachines",
+          "'Waiting for healthy Machines'");
+
+  /** The infrastructure kinds of the built-in flavors. */
+  static final Set<String> INFRASTRUCTURE =
+      Set.of(
+          "AWSCluster",
+          "AWSMachinePool",
+          "AzureASOManagedCluster",
+          "AzureASOManagedControlPlane",
+          "AzureASOManagedMachinePool",
+          "AzureCluster",
+          "AzureMachinePool",
+          "DevCluster",
+          "MaasCluster",
+          "VSphereCluster");
+
   private HealthTable() {}
 
   static List<Kind> kinds() {
@@ -62,6 +101,9 @@ final class HealthTable {
   }
 
   static List<Row> rows(String kind) {
+    if (INFRASTRUCTURE.contains(kind)) {
+      return List.of(DELETING, OUTDATED, UNREPORTED, await("True", "Ready"));
+    }
     return switch (kind) {
       case "Cluster" ->
           List.of(
@@ -88,7 +130,8 @@ final class HealthTable {
                   "MachinePoolsUpgradeDeferred"),
               onStatus(IN_PROGRESS, TOPOLOGY, "False"),
               await("True", "ControlPlaneMachinesUpToDate"),
-              await("True", "WorkerMachinesUpToDate"));
+              await("True", "WorkerMachinesUpToDate"),
+              onStatus(IN_PROGRESS, "Reconciling", "True"));
       case "KubeadmControlPlane", "MachineDeployment", "MachinePool" ->
           List.of(
               DELETING,
@@ -103,7 +146,39 @@ final class HealthTable {
               await("False", "RollingOut"),
               await("True", "MachinesReady"),
               onReason(HELD, "RollingOut", RolloutWait.CONDITION_REASON),
-              await("True", "MachinesUpToDate"));
+              await("True", "MachinesUpToDate"),
+              onStatus(IN_PROGRESS, "Reconciling", "True"));
+      case "KubeadmConfig" -> List.of(DELETING, UNOBSERVED, await("True", "Ready"));
+      case "ClusterClass" ->
+          List.of(
+              DELETING,
+              UNOBSERVED,
+              onStatus(FAILED, "VariablesReady", "False"),
+              await("True", "VariablesReady"));
+      // New Machines count as unhealthy too, so only their owners can tell a failure.
+      case "MachineHealthCheck" ->
+          List.of(
+              DELETING,
+              UNOBSERVED,
+              onStatus(HELD, "Paused", "True"),
+              onStatus(IN_PROGRESS, "RemediationAllowed", "False"),
+              MACHINES_UNHEALTHY);
+      // A set has no status until it selects a Cluster, and no rule of Flux can test for that.
+      case "ClusterResourceSet" ->
+          List.of(DELETING, OUTDATED, onStatus(HELD, "ResourcesApplied", "False"));
+      case "HelmChartProxy" ->
+          List.of(
+              DELETING,
+              UNOBSERVED,
+              onReason(
+                  FAILED,
+                  "Ready",
+                  Stream.of(AddonReason.values())
+                      .map(AddonReason::name)
+                      .filter(reason -> ReasonCatalog.find(reason).orElseThrow().fault())
+                      .toArray(String[]::new)),
+              onReason(HELD, "Ready", RolloutWait.CONDITION_REASON, "UninstallHeld"),
+              await("True", "Ready"));
       case "DeletionRequest" -> ofOperation(onReason(HELD, "Ready", "GracePeriod"));
       // A policy is applied before its Clusters, so its state must never keep their revert out.
       case "RolloutPolicy" ->

@@ -8,7 +8,6 @@ import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.model.Kind;
-import io.clusterapi.model.OperationKinds;
 import io.clusterapi.model.conditions.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.io.IOException;
@@ -95,7 +94,8 @@ final class Revisions implements AutoCloseable {
 
   /** Applies the rules of kstatus. Unlike the shipped rules, Helm waits for a held change. */
   private static void assertHelmAgrees(ObjectNode object, Judge.Verdict verdict) {
-    if (OperationKinds.contains(object.path("kind").asText())) {
+    if (!Set.of("Cluster", "KubeadmControlPlane", "MachineDeployment", "MachinePool")
+        .contains(object.path("kind").asText())) {
       return;
     }
     List<Condition> conditions = Conditions.read(object);
