@@ -88,10 +88,59 @@ public record ProgramAccount(ApiClient api, String namespace, String name) {
     }
   }
 
+  /** The forms in which programs take their credentials. */
+  public enum Format {
+    KUBECONFIG,
+    FLUX,
+    ARGOCD
+  }
+
   /**
-   * A kubeconfig that trusts the server as the user's own does, and has none of its credentials.
+   * Credentials that trust the server as the user's own kubeconfig does, and have none of its keys.
    */
-  public String describe(Kubeconfig own, Optional<URI> otherServer, JsonNode status) {
+  public String describe(
+      Kubeconfig own, Optional<URI> otherServer, JsonNode status, Format format) {
+    ObjectNode config = toKubeconfig(own, otherServer, status);
+    ObjectNode printed =
+        switch (format) {
+          case KUBECONFIG -> config;
+          case FLUX -> newSecret(config.objectNode().put("value", toYaml(config)));
+          case ARGOCD -> toArgoCdSecret(config.at("/clusters/0/cluster"), status.path("token"));
+        };
+    return "# The token ends at "
+        + status.path("expirationTimestamp").asText()
+        + ".\n"
+        + toYaml(printed);
+  }
+
+  private ObjectNode toArgoCdSecret(JsonNode cluster, JsonNode token) {
+    ObjectNode config = Mapper.json().createObjectNode().set("bearerToken", token);
+    config
+        .putObject("tlsClientConfig")
+        .put("insecure", cluster.path("insecure-skip-tls-verify").asBoolean())
+        .put("caData", cluster.path("certificate-authority-data").asText())
+        .put("serverName", cluster.path("tls-server-name").asText());
+    // Without namespaces, Argo CD lists each kind in all of them.
+    ObjectNode secret =
+        newSecret(
+            config
+                .objectNode()
+                .put("name", "capi-" + namespace)
+                .put("server", cluster.path("server").asText())
+                .put("namespaces", namespace)
+                .put("config", config.toString()));
+    secret.withObject("/metadata/labels").put("argocd.argoproj.io/secret-type", "cluster");
+    return secret;
+  }
+
+  /** It has no namespace, because it belongs in the cluster that runs the program. */
+  private ObjectNode newSecret(ObjectNode data) {
+    ObjectNode secret = data.objectNode().put("apiVersion", "v1").put("kind", "Secret");
+    secret.putObject("metadata").put("name", "capi-" + namespace + "-" + name);
+    return secret.set("stringData", data);
+  }
+
+  private ObjectNode toKubeconfig(Kubeconfig own, Optional<URI> otherServer, JsonNode status) {
     ObjectNode config =
         Mapper.json()
             .createObjectNode()
@@ -115,15 +164,15 @@ public record ProgramAccount(ApiClient api, String namespace, String name) {
         .ifPresent(host -> cluster.put("tls-server-name", host));
     addEntry(config, "user").set("token", status.path("token"));
     addEntry(config, "context").put("cluster", name).put("user", name).put("namespace", namespace);
+    return config;
+  }
+
+  private static String toYaml(ObjectNode config) {
     try {
-      return "# The token ends at "
-          + status.path("expirationTimestamp").asText()
-          + ".\n"
-          + YAMLMapper.builder()
-              .disable(
-                  YAMLGenerator.Feature.WRITE_DOC_START_MARKER, YAMLGenerator.Feature.SPLIT_LINES)
-              .build()
-              .writeValueAsString(config);
+      return YAMLMapper.builder()
+          .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER, YAMLGenerator.Feature.SPLIT_LINES)
+          .build()
+          .writeValueAsString(config);
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("cannot write a kubeconfig", e);
     }

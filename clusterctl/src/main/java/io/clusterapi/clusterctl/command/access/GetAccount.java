@@ -11,6 +11,7 @@ import io.clusterapi.clusterctl.command.options.Terminal;
 import io.clusterapi.model.AccessKinds;
 import java.net.URI;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -52,6 +53,14 @@ final class GetAccount implements Runnable {
           "Address at which the program reaches the API. Default: that of your kubeconfig.")
   private URI server;
 
+  @Option(
+      names = {"-o", "--output"},
+      paramLabel = "FORMAT",
+      defaultValue = "kubeconfig",
+      description =
+          "kubeconfig, or the Secret that flux or argocd connects with. Default: kubeconfig.")
+  private String output;
+
   GetAccount(Terminal terminal) {
     this.terminal = terminal;
   }
@@ -67,6 +76,14 @@ final class GetAccount implements Runnable {
       throw new Failure(
           "--server is " + server + ".", "Give an address such as https://HOST:PORT.");
     }
+    ProgramAccount.Format format =
+        Stream.of(ProgramAccount.Format.values())
+            .filter(known -> known.name().equalsIgnoreCase(output))
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    new Failure(
+                        "--output is " + output + ".", "Choose kubeconfig, flux or argocd."));
     Kubeconfig own = management.read(terminal);
     String namespace = management.namespace(own);
     ProgramAccount account = new ProgramAccount(ApiClient.of(own, terminal::warn), namespace, name);
@@ -81,7 +98,8 @@ final class GetAccount implements Runnable {
             account.describe(
                 server == null || server.equals(external.server()) ? external : own,
                 Optional.ofNullable(server),
-                status));
+                status,
+                format));
     terminal.out().flush();
   }
 }
