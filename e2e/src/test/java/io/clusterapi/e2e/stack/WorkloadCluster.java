@@ -5,7 +5,6 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.vertx.VertxHttpClientFactory;
-import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -25,6 +24,12 @@ public final class WorkloadCluster {
     return client(cluster, new VertxHttpClientFactory());
   }
 
+  /** The same for an API server whose name only the simulator's DNS knows. */
+  public static KubernetesClient resolvingClient(TestCluster cluster) {
+    return client(
+        cluster, new VertxHttpClientFactory(NameServers.vertx(List.of(cluster.nameServer()))));
+  }
+
   private static KubernetesClient client(TestCluster cluster, VertxHttpClientFactory http) {
     return new KubernetesClientBuilder()
         .withHttpClientFactory(http)
@@ -42,9 +47,7 @@ public final class WorkloadCluster {
 
   /** Upstream's templates for Azure leave the cloud's controllers to their users. */
   public static void installAzureControllers(TestCluster cluster) throws IOException {
-    // Only the simulator's DNS knows the name of a private API server.
-    Vertx vertx = NameServers.vertx(List.of(cluster.nameServer()));
-    try (KubernetesClient client = client(cluster, new VertxHttpClientFactory(vertx));
+    try (KubernetesClient client = resolvingClient(cluster);
         InputStream manifest =
             Files.newInputStream(Settings.root().resolve("examples/azure-cloud-provider.yaml"))) {
       client.load(manifest).serverSideApply();

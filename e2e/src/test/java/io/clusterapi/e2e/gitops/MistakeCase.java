@@ -1,0 +1,83 @@
+package io.clusterapi.e2e.gitops;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.local.Component;
+import io.clusterapi.local.cluster.Recipe;
+import io.clusterapi.model.ProviderCatalog;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.SplittableRandom;
+
+/**
+ * One generated case.
+ *
+ * @param repair whether a worker fails while the mistake is in place
+ * @param lasts how long the mistake is in place
+ */
+record MistakeCase(
+    int number,
+    FlavorFiles files,
+    Moment moment,
+    boolean protection,
+    boolean repair,
+    Duration lasts,
+    Mistake mistake) {
+  enum Moment {
+    READY,
+    HOLD,
+    CREATION
+  }
+
+  /** The numbers cycle through all flavors at all moments. The seed chooses the rest. */
+  static MistakeCase generate(long seed, int number) {
+    List<FlavorFiles> flavors =
+        Component.infrastructures().stream()
+            .flatMap(
+                provider ->
+                    ProviderCatalog.named(provider).orElseThrow().flavors().stream()
+                        .map(flavor -> new FlavorFiles(provider, flavor, "case" + number)))
+            .toList();
+    int index = number % flavors.size();
+    FlavorFiles files = flavors.get(index);
+    Moment moment = Moment.values()[(index + number / flavors.size()) % Moment.values().length];
+    Random random = new Random(new SplittableRandom(seed * 1_000_003 + number).nextLong());
+    return new MistakeCase(
+        number,
+        files,
+        moment,
+        random.nextInt(3) > 0,
+        moment != Moment.CREATION && random.nextBoolean(),
+        Duration.ofSeconds(random.nextInt(4) == 0 ? 1 : 20),
+        Mistake.choose(random, values -> render(files, moment, values)));
+  }
+
+  List<ObjectNode> rightCommit() {
+    return render(files, moment, Map.of());
+  }
+
+  private static List<ObjectNode> render(
+      FlavorFiles files, Moment moment, Map<String, String> values) {
+    List<ObjectNode> commit =
+        files.render(moment == Moment.HOLD ? FlavorFiles.UPGRADE : Recipe.KUBERNETES, values);
+    if (moment == Moment.HOLD) {
+      commit.add(files.window(true));
+    }
+    return commit;
+  }
+
+  @Override
+  public String toString() {
+    return "case %d, %s/%s, %s%s%s: %s for %d s"
+        .formatted(
+            number,
+            files.provider(),
+            files.flavor(),
+            moment,
+            protection ? ", protected" : "",
+            repair ? ", with a repair" : "",
+            mistake.description(),
+            lasts.toSeconds());
+  }
+}
