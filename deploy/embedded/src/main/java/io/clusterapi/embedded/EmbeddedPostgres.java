@@ -14,6 +14,9 @@ import java.util.Map;
 
 /** A real PostgreSQL server, run as a process of its own from the programs of a Maven artifact. */
 public final class EmbeddedPostgres extends EmbeddedServer {
+  /** That of the packaged programs. If they differ, every test that restarts a server fails. */
+  private static final String MAJOR_VERSION = "18";
+
   private static final Duration START = Duration.ofSeconds(90);
   private static final Duration CHILDREN_END = Duration.ofSeconds(10);
   private static final Duration STOP = Duration.ofSeconds(30);
@@ -82,8 +85,8 @@ public final class EmbeddedPostgres extends EmbeddedServer {
     Path program = PostgresProgram.unpacked(settings.cache());
     Path data = settings.folder().resolve("data");
     if (Files.isDirectory(data)) {
+      requireSameMajor(settings.folder());
       way.own(data);
-      requireSameMajor(program, data, settings);
       forgetEndedServer(data, settings);
     } else {
       create(program, data, settings, way);
@@ -234,21 +237,17 @@ public final class EmbeddedPostgres extends EmbeddedServer {
     }
   }
 
-  private static void requireSameMajor(Path program, Path data, PostgresSettings settings) {
-    String kept = read(data.resolve("PG_VERSION")).strip();
-    String output =
-        Command.run(
-                List.of(program.resolve("bin/postgres").toString(), "--version"),
-                null,
-                ENVIRONMENT,
-                "")
-            .output()
-            .strip();
-    String version = output.substring(output.lastIndexOf(' ') + 1);
-    if (!version.startsWith(kept + ".") && !version.equals(kept)) {
+  /**
+   * Checks that this build can open a server's data, if there is any. It changes nothing.
+   *
+   * @throws StartException if another major version wrote it
+   */
+  public static void requireSameMajor(Path folder) {
+    String stored = read(folder.resolve("data/PG_VERSION")).strip();
+    if (!stored.isEmpty() && !stored.equals(MAJOR_VERSION)) {
       throw new StartException(
-          "The data in %s was written by PostgreSQL %s; this is PostgreSQL %s, which cannot read it. Move the folder away to begin with an empty database, or run the version of the project that wrote it."
-              .formatted(settings.folder(), kept, version));
+          "The data in %s was written by PostgreSQL %s; this is PostgreSQL %s, which cannot read it. Take a backup with the release that wrote it, and restore that into an empty database: see \"A new major version of PostgreSQL\" in docs/guide/upgrade-installation.md."
+              .formatted(folder, stored, MAJOR_VERSION));
     }
   }
 
@@ -258,10 +257,18 @@ public final class EmbeddedPostgres extends EmbeddedServer {
   private static void forgetEndedServer(Path data, PostgresSettings settings) {
     Path lock = data.resolve("postmaster.pid");
     String[] lines = read(lock).split("\n");
-    if (lines[0].isBlank()) {
-      return;
+    if (lines.length > 0 && lines[0].strip().matches("\\d{1,18}")) {
+      requireEnded(Long.parseLong(lines[0].strip()), settings);
     }
-    long pid = Long.parseLong(lines[0].strip());
+    // This includes a file that a power cut or a full disk has left without a process ID.
+    try {
+      Files.deleteIfExists(lock);
+    } catch (IOException e) {
+      throw new UncheckedIOException("Cannot remove the lock of an ended server, " + lock, e);
+    }
+  }
+
+  private static void requireEnded(long pid, PostgresSettings settings) {
     boolean ours =
         ProcessRecord.read(settings.recordFile())
             .filter(earlier -> earlier.identity().pid() == pid)
@@ -277,11 +284,6 @@ public final class EmbeddedPostgres extends EmbeddedServer {
       throw new StartException(
           "A PostgreSQL server, process %d, runs already on the data in %s. Stop it first: kill -INT %d"
               .formatted(pid, settings.folder(), pid));
-    }
-    try {
-      Files.deleteIfExists(lock);
-    } catch (IOException e) {
-      throw new UncheckedIOException("Cannot remove the lock of an ended server, " + lock, e);
     }
   }
 

@@ -129,6 +129,18 @@ class EmbeddedPostgresTest {
   }
 
   @Test
+  void startsDespiteALockFileThatAPowerCutHasTorn() throws Exception {
+    PostgresSettings settings = PostgresSettings.in(folder).withDurable(false);
+    EmbeddedPostgres.prepare(settings);
+    for (String torn : List.of("", "\0".repeat(80))) {
+      Files.writeString(folder.resolve("data/postmaster.pid"), torn);
+      try (EmbeddedPostgres server = EmbeddedPostgres.start(settings)) {
+        assertThat(query(server, "SELECT 1")).isEqualTo("1");
+      }
+    }
+  }
+
+  @Test
   void refusesASecondServerOnTheSameData() {
     PostgresSettings settings = PostgresSettings.in(folder);
     try (EmbeddedPostgres first = EmbeddedPostgres.start(settings)) {
