@@ -19,6 +19,7 @@ Local stack:
     default: '`none`'
     meaning: 'Where a [reverse proxy](../guide/external-access.md#behind-a-reverse-proxy) terminates TLS for `capi.external-url`: `none`, `local` or `remote`.'
   capi.external-ca-file: PEM file with the CA of your own certificate or your proxy's, for kubeconfigs and client settings.
+  capi.local.server-address: The IP address or DNS name at which an installation's [other servers](../guide/high-availability.md) reach this one.
   capi.local.start-timeout: Seconds that a starting process may be idle; a busy one gets ten times as long.
   capi.local.heap: Largest heap of a service, MB; enough for some 300 small clusters. An installation [computes its default](../guide/installation.md#memory).
   capi.local.kafka.heap: Largest heap of the embedded broker, MB. An installation computes its default.

@@ -51,7 +51,7 @@ public record DataFormat(
   }
 
   /** Whether services of both formats may run at the same time, and each on the other's data. */
-  boolean runsBeside(DataFormat other) {
+  public boolean runsBeside(DataFormat other) {
     return acceptsTablesOf(other) && other.acceptsTablesOf(this);
   }
 

@@ -2,8 +2,10 @@ package io.clusterapi.local;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.clusterapi.certificates.InternalCertificates;
 import io.clusterapi.failure.PlainWords;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Path;
@@ -33,6 +35,17 @@ final class Health implements BooleanSupplier {
       return new Health(
           URI.create("https://127.0.0.1:%d/q/health/ready".formatted(port)),
           AdminTls.context(pki).getSocketFactory());
+    }
+    InternalCertificates internal = InternalCertificates.in(pki.state().pki());
+    if (component != Component.SIMULATOR && internal.exist()) {
+      try {
+        return new Health(
+            URI.create("https://127.0.0.1:%d/q/health/ready".formatted(port)),
+            internal.context().getSocketFactory());
+      } catch (IOException e) {
+        throw new UncheckedIOException(
+            "Cannot read the certificates in " + internal.directory(), e);
+      }
     }
     String path = component == Component.SIMULATOR ? "/healthz" : "/q/health/ready";
     return new Health(URI.create("http://127.0.0.1:" + port + path), null);

@@ -52,19 +52,21 @@ public record Options(
 
   /** The user's stack: fixed ports, the project's state folder. */
   public static Options of(Path project, LocalSettings settings) {
-    return new Options(
-        project,
-        new StateFolder(settings.state()),
-        settings.ports(),
-        withProviders(settings.providers()),
-        true,
-        settings.startWithin(),
-        settings.heapMegabytes(),
-        handedOn(settings, false),
-        simulatorSettings(settings),
-        false,
-        settings.replicas(),
-        settings.launcher());
+    Options all =
+        new Options(
+            project,
+            new StateFolder(settings.state()),
+            settings.ports(),
+            withProviders(settings.providers()),
+            true,
+            settings.startWithin(),
+            settings.heapMegabytes(),
+            handedOn(settings, false),
+            simulatorSettings(settings),
+            false,
+            settings.replicas(),
+            settings.launcher());
+    return new ExternalServers(all).withoutReplacedServers();
   }
 
   // Simulators on one machine need different load balancer addresses.

@@ -33,8 +33,7 @@ final class ServiceEnvironment {
     // All services of the stack stop before a new version starts, and a rollback restores a copy.
     keys.put("capi.feature-level.raise-at-start", "true");
     keys.put("capi.log.rotated-directory", state.logs().toString());
-    keys.put("capi.postgres.username", "capi");
-    keys.put("capi.postgres.password", ManagementPki.secret(state.postgresPassword()));
+    keys.putAll(new ExternalServers(options).defaultLogin());
     keys.put("capi.http.port", Integer.toString(port(options, service)));
     keys.put("capi.internal.token-file", state.internalToken().toString());
     keys.put("capi.secrets.key-file", state.secretsKey().toString());
@@ -76,6 +75,7 @@ final class ServiceEnvironment {
     }
     keys.putAll(new GatewayAccess(options).settings(service));
     keys.putAll(new BrokerAccess(options).serviceSettings());
+    keys.putAll(new ServiceNetwork(options).settings(service));
     keys.putAll(options.serviceSettings());
     if (service == Component.CLUSTER) {
       keys.putAll(AddonDefaults.of(options, System.getenv()));
@@ -113,7 +113,7 @@ final class ServiceEnvironment {
   private static String addresses(Options options, Component service) {
     return Replica.of(service, options.replicas()).stream()
         .map(one -> one.number() == 1 ? port(options, service) : one.port(options.state()))
-        .map(port -> "http://127.0.0.1:" + port)
+        .map(port -> new ServiceNetwork(options).scheme() + "://127.0.0.1:" + port)
         .collect(Collectors.joining(","));
   }
 

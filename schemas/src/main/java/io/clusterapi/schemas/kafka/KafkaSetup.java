@@ -3,6 +3,7 @@ package io.clusterapi.schemas.kafka;
 import io.clusterapi.schemas.KnownSchemas;
 import io.clusterapi.schemas.Predecessors;
 import io.clusterapi.schemas.TopicCreation;
+import io.clusterapi.schemas.Topics;
 import io.clusterapi.schemas.WrongSetting;
 import java.time.Duration;
 import java.util.Collection;
@@ -15,7 +16,11 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
 
 /**
  * Prepares the broker before the channels of a process connect: creates missing topics, checks that
@@ -112,6 +117,43 @@ public record KafkaSetup(
     try (Admin admin = Admin.create(adminProperties(client, timeout))) {
       new SchemaTopic(client).publish(List.copyOf(KnownSchemas.builtIn().values()), timeout);
       RecordLimits.allowManifests(admin, manifestBytes, timeout);
+    } catch (ExecutionException e) {
+      throw explained(e.getCause());
+    } catch (KafkaException e) {
+      throw explained(e);
+    }
+  }
+
+  /**
+   * Checks the login and the permission to create missing topics. It changes nothing. Blocks.
+   *
+   * @return whether a management plane has published clusters here
+   * @throws WrongSetting when somebody has to change a setting or a permission first
+   */
+  public boolean inspect(Duration timeout) throws TimeoutException, InterruptedException {
+    String topic = Topics.CLUSTER_DESIRED.name();
+    try (Admin admin = Admin.create(adminProperties(client, timeout))) {
+      if (!admin.listTopics().names().get().contains(topic)) {
+        admin
+            .createTopics(
+                List.of(new NewTopic(topic, partitions, replication)),
+                new CreateTopicsOptions().validateOnly(true))
+            .all()
+            .get();
+        return false;
+      }
+      TopicCheck.readPolicies(admin, List.of(topic), timeout);
+      Map<TopicPartition, OffsetSpec> ends = new HashMap<>();
+      admin
+          .describeTopics(List.of(topic))
+          .allTopicNames()
+          .get()
+          .get(topic)
+          .partitions()
+          .forEach(
+              each -> ends.put(new TopicPartition(topic, each.partition()), OffsetSpec.latest()));
+      return admin.listOffsets(ends).all().get().values().stream()
+          .anyMatch(end -> end.offset() > 0);
     } catch (ExecutionException e) {
       throw explained(e.getCause());
     } catch (KafkaException e) {

@@ -11,6 +11,7 @@ import io.clusterapi.clusterctl.tree.ClusterObjects;
 import io.clusterapi.embedded.StartException;
 import io.clusterapi.local.AddonDefaults;
 import io.clusterapi.local.Component;
+import io.clusterapi.local.ExternalServers;
 import io.clusterapi.local.Options;
 import io.clusterapi.local.StackRecords;
 import io.clusterapi.local.cluster.Bundle;
@@ -178,6 +179,7 @@ public final class Bootstrap {
     }
     if (progress.step() != Step.START
         && needs(Step.START)
+        && !new ExternalServers(stack).hasPostgres()
         && Files.notExists(folder.plane().data(Component.POSTGRES))) {
       throw new Failure(
           "The data of the temporary plane is missing, and machines may exist.",

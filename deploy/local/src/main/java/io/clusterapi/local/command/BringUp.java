@@ -7,13 +7,16 @@ import io.clusterapi.local.FurtherReplicas;
 import io.clusterapi.local.LocalStack;
 import io.clusterapi.local.Options;
 import io.clusterapi.local.Replica;
+import io.clusterapi.local.ServiceNetwork;
 import io.clusterapi.local.StackListener;
 import io.clusterapi.local.StackRecords;
 import io.clusterapi.local.Training;
 import io.clusterapi.local.access.AccessSettings;
+import io.clusterapi.local.server.ConnectionChecks;
 import io.clusterapi.local.terminal.StartProgress;
 import io.clusterapi.local.terminal.StopProgress;
 import io.clusterapi.local.terminal.Terminal;
+import io.clusterapi.local.upgrade.SettingsHandover;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
@@ -70,7 +73,17 @@ final class BringUp {
     StackRecords records = new StackRecords(options.state());
     Set<Component> running = records.running().keySet();
     checkBroker(running.contains(Component.KAFKA));
+    if (new ServiceNetwork(options).address().isPresent()) {
+      throw new Failure(
+          ServiceNetwork.ADDRESS + " works only on an installation.",
+          "Remove it, or run: sudo capi install");
+    }
     if (running.isEmpty()) {
+      SettingsHandover settings = new SettingsHandover(options.project(), options.state());
+      settings.findWarning().ifPresent(terminal::line);
+      // The services wait for a server that is down.
+      new ConnectionChecks(options, outage -> terminal.line("warning: " + outage)).run();
+      settings.remember();
       return Optional.of(start(records));
     }
 

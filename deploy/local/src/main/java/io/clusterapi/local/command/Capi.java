@@ -33,6 +33,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       DownCommand.class,
       InstallCommand.class,
       UninstallCommand.class,
+      ServerCommand.class,
       RunCommand.class,
       StatusCommand.class,
       LogsCommand.class,

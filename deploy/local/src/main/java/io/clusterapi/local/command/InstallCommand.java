@@ -15,6 +15,9 @@ import io.clusterapi.local.install.ServerChecks;
 import io.clusterapi.local.install.SettingChecks;
 import io.clusterapi.local.install.StartMonitor;
 import io.clusterapi.local.install.Takeover;
+import io.clusterapi.local.server.MemberSetup;
+import io.clusterapi.local.server.ReleaseFormat;
+import io.clusterapi.local.server.StorageChecks;
 import io.clusterapi.local.settings.SettingCatalog;
 import io.clusterapi.local.settings.SettingType;
 import io.clusterapi.local.terminal.Terminal;
@@ -82,6 +85,11 @@ final class InstallCommand implements Callable<Integer> {
     List<InstallStep> steps = new ArrayList<>();
     steps.add(new ServerChecks());
     steps.add(new SettingChecks());
+
+    steps.add(new StorageChecks());
+    steps.add(new ReleaseFormat());
+    // Before each step that creates keys, since a server that joins brings its own.
+    steps.add(new MemberSetup(Installation.onThisServer().layout()));
     steps.add(new AccessSetup());
     steps.add(new BackupSetup());
     return steps;
@@ -89,11 +97,7 @@ final class InstallCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    if (!ProgramFiles.isPackage(capi.project())) {
-      throw new Failure(
-          "A checkout cannot be installed.",
-          "Build a package with ./capi package, and run this command from it.");
-    }
+    requirePackage(capi);
     Installation installation = capi.server();
     installation.requireRoot();
     Terminal terminal = capi.terminal();
@@ -101,7 +105,7 @@ final class InstallCommand implements Callable<Integer> {
       InstallPlan plan =
           new InstallPlanner(installation, steps(), terminal::line)
               .plan(
-                  release(installation),
+                  release(capi),
                   overrides(),
                   Optional.ofNullable(from).map(path -> Takeover.find(installation, path)));
       // Without a running database, capi run --prepare checks this.
@@ -147,7 +151,18 @@ final class InstallCommand implements Callable<Integer> {
                 .formatted(plan.layout().environment()));
   }
 
-  private Release release(Installation installation) {
+  private static void requirePackage(Capi capi) {
+    if (!ProgramFiles.isPackage(capi.project())) {
+      throw new Failure(
+          "A checkout cannot be installed.",
+          "Build a package with ./capi package, and run this command from it.");
+    }
+  }
+
+  /** This package, unless another one is installed. */
+  static Release release(Capi capi) {
+    requirePackage(capi);
+    Installation installation = capi.server();
     Release release = Release.of(capi.project(), installation.layout());
     Optional<String> other =
         installation

@@ -4,6 +4,7 @@ import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.embedded.ProcessRecord;
 import io.clusterapi.local.BrokerAccess;
 import io.clusterapi.local.Component;
+import io.clusterapi.local.ExternalServers;
 import io.clusterapi.local.LocalSettings;
 import io.clusterapi.local.Options;
 import io.clusterapi.local.StackRecords;
@@ -28,8 +29,10 @@ final class KafkaBroker {
 
   /** Calls a function with the client properties for the broker, by Kafka's own keys. */
   <T> T with(Capi capi, Function<Map<String, String>, T> act) {
-    String address = address(capi);
-    Map<String, String> client = client(capi, address);
+    ExternalServers external = new ExternalServers(Options.of(capi.project(), capi.settings()));
+    Map<String, String> client =
+        servers == null && external.hasKafka() ? external.kafka() : client(capi, address(capi));
+    String address = client.get("bootstrap.servers");
     try {
       return act.apply(client);
     } catch (KafkaException e) {

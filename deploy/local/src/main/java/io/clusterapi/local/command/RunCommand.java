@@ -15,6 +15,7 @@ import io.clusterapi.local.install.InstallLayout;
 import io.clusterapi.local.install.Installation;
 import io.clusterapi.local.install.Systemd;
 import io.clusterapi.local.settings.SettingsFile;
+import io.clusterapi.local.upgrade.UpgradeRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Instant;
@@ -57,6 +58,7 @@ final class RunCommand implements Callable<Integer> {
           "Only an installation's units run this command, as the user capi.",
           "Start them: sudo systemctl start capi.target");
     }
+    UpgradeRecord.requireNoOpenRestore(installation.layout());
     Options options = installation.options();
     if (prepare) {
       prepareState(options);

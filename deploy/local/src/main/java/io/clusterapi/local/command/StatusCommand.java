@@ -13,7 +13,9 @@ import io.clusterapi.local.StackStatus;
 import io.clusterapi.local.install.Installation;
 import io.clusterapi.local.install.Release;
 import io.clusterapi.local.install.Systemd;
+import io.clusterapi.local.server.Membership;
 import io.clusterapi.local.terminal.Terminal;
+import io.clusterapi.local.upgrade.UpgradeRecord;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -73,6 +75,8 @@ final class StatusCommand implements Callable<Integer> {
             .formatted(
                 installation.currentRelease().map(Release::name).orElse("unknown"),
                 CloudChoice.of(installation.options()).adjective()));
+    UpgradeRecord.findUnfinished(installation.layout())
+        .ifPresent(text -> terminal.line("warning: " + text));
     installation.findUnappliedChange().ifPresent(change -> terminal.line("warning: " + change));
     if (new StackRecords(capi.state()).running().isEmpty()) {
       terminal.line(capi.notRunning().text());
@@ -89,6 +93,10 @@ final class StatusCommand implements Callable<Integer> {
       if (each.condition() != ComponentStatus.Condition.READY) {
         terminal.line("See its log: sudo capi logs " + name);
       }
+    }
+    Membership membership = new Membership(installation, terminal::line);
+    if (membership.isEnabled()) {
+      membership.show();
     }
     return units.stream().allMatch(each -> each.condition() == ComponentStatus.Condition.READY);
   }

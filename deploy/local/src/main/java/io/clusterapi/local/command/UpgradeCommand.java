@@ -1,10 +1,23 @@
 package io.clusterapi.local.command;
 
+import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.command.Clusterctl;
 import io.clusterapi.clusterctl.install.DataFormat;
+import io.clusterapi.local.ExternalServers;
+import io.clusterapi.local.LocalSettings;
 import io.clusterapi.local.Options;
+import io.clusterapi.local.install.InstallPlanner;
+import io.clusterapi.local.install.Installation;
+import io.clusterapi.local.install.Release;
+import io.clusterapi.local.settings.SettingsFile;
+import io.clusterapi.local.upgrade.DataCopy;
+import io.clusterapi.local.upgrade.InstallationRollback;
+import io.clusterapi.local.upgrade.InstallationUpgrade;
 import io.clusterapi.local.upgrade.LocalUpgrade;
+import io.clusterapi.local.upgrade.SettingsHandover;
 import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
@@ -15,6 +28,9 @@ import picocli.CommandLine.ParentCommand;
     synopsisSubcommandLabel = "COMMAND",
     mixinStandardHelpOptions = true)
 final class UpgradeCommand {
+  private static final String ALLOW_OUTAGE =
+      "With several servers: also when no other server is ready to take over.";
+
   @ParentCommand private Capi capi;
 
   @Command(
@@ -22,6 +38,11 @@ final class UpgradeCommand {
       description = "Shows the migrations and the steps. Changes no data.",
       mixinStandardHelpOptions = true)
   void plan() {
+    if (capi.installation().isPresent()) {
+      installationUpgrade().plan();
+      return;
+    }
+    capi.terminal().line(settings().describe());
     upgrade(stack().options()).plan();
   }
 
@@ -35,8 +56,20 @@ final class UpgradeCommand {
               names = "--cloud",
               paramLabel = "sim|real",
               description = "The clouds to run with. Default: as at the last start.")
-          CloudChoice cloud)
+          CloudChoice cloud,
+      @Option(names = "--allow-outage", description = ALLOW_OUTAGE) boolean allowOutage)
       throws IOException {
+    if (capi.installation().isPresent()) {
+      if (cloud != null && cloud != CloudChoice.of(installation().options())) {
+        throw new Failure(
+            "--cloud: an upgrade keeps an installation's clouds.",
+            "Change them with: sudo capi install --cloud " + cloud);
+      }
+      installationUpgrade().apply(allowOutage);
+      return;
+    }
+    capi.terminal().line(settings().describe());
+    settings().copy();
     Options before = stack().options();
     BringUp start = bringUp(StoredCloudChoice.of(before).forRestart(cloud).on(before));
     upgrade(before).apply(start::run);
@@ -45,22 +78,88 @@ final class UpgradeCommand {
   @Command(
       name = "rollback",
       description =
-          "Stops the stack and restores the data from before the upgrade. Later changes of objects are lost.",
+          "Undoes the last upgrade. An installation and external servers keep their data. Other stacks stop, and lose later changes of objects.",
       mixinStandardHelpOptions = true)
   void rollback(
       @Option(
               names = "--force",
               description =
-                  "Also when Clusters or Machines have come or gone since, or the database does not start.")
-          boolean force)
+                  "Also when Clusters or Machines have come or gone since, objects use newer fields, or the database does not start.")
+          boolean force,
+      @Option(
+              names = "--restore-data",
+              description = "On an installation: also restore the data from before the upgrade.")
+          boolean restoreData,
+      @Option(names = "--allow-outage", description = ALLOW_OUTAGE) boolean allowOutage)
       throws IOException {
+    if (capi.installation().isPresent()) {
+      new InstallationRollback(
+              installation(), restoreData, force, allowOutage, capi.terminal()::line)
+          .run();
+      return;
+    }
     Options options = stack().options();
+    if (restoreData && !new ExternalServers(options).isAllEmbedded()) {
+      throw new Failure(
+          "--restore-data: there is no copy of an external server's data.",
+          "Roll back without that flag, or restore a backup.");
+    }
     upgrade(options).rollBack(force);
     StoredCloudChoice.of(options).forget();
   }
 
+  // Other releases call the hidden commands, so they must stay.
+  @Command(
+      name = "preflight",
+      hidden = true,
+      description = "Checks that this release accepts the installation's settings.",
+      mixinStandardHelpOptions = true)
+  void preflight() {
+    new InstallPlanner(installation(), InstallCommand.steps(), warning -> {})
+        .plan(release(), Map.of(), Optional.empty());
+  }
+
+  @Command(
+      name = "copy-data",
+      hidden = true,
+      description = "Copies a stopped installation's data.",
+      mixinStandardHelpOptions = true)
+  void copyData() throws IOException {
+    new DataCopy(capi.server()).create();
+  }
+
+  @Command(
+      name = "restore-data",
+      hidden = true,
+      description = "Restores that copy.",
+      mixinStandardHelpOptions = true)
+  void restoreData() throws IOException {
+    new DataCopy(capi.server()).restore();
+  }
+
+  private Installation installation() {
+    capi.server().requireRoot();
+    return capi.server();
+  }
+
+  private Release release() {
+    return Release.of(capi.project(), capi.server().layout());
+  }
+
+  private InstallationUpgrade installationUpgrade() {
+    return new InstallationUpgrade(
+        installation(), release(), InstallCommand.steps(), capi.terminal()::line);
+  }
+
+  private SettingsHandover settings() {
+    return new SettingsHandover(capi.project(), capi.state());
+  }
+
   private BringUp stack() {
-    return bringUp(Options.of(capi.project(), capi.settings()).withEndsWithThisJvm(false));
+    SettingsFile file = settings().findInherited().orElseGet(() -> SettingsFile.in(capi.project()));
+    return bringUp(
+        Options.of(capi.project(), LocalSettings.of(capi.project(), file.values(), System.getenv()))
+            .withEndsWithThisJvm(false));
   }
 
   private BringUp bringUp(Options options) {

@@ -16,6 +16,9 @@ public interface InstallStep {
   /** Runs as the service user in another process, before missing keys are created. */
   default void prepareState(Options options) {}
 
+  /** Runs as root, when all processes are ready. */
+  default void started(InstallPlan plan) {}
+
   /** Lines for the operator, when the installation runs. */
   default List<String> nextSteps(InstallPlan plan) {
     return List.of();

@@ -142,6 +142,11 @@ public record Installation(InstallLayout layout, Host host) {
    * writes nothing into the state directory, where a compromised service could plant links.
    */
   public String runAsServiceUser(String... arguments) {
+    return runAsServiceUser(layout.current(), arguments);
+  }
+
+  /** The same with the programs of another staged release. */
+  public String runAsServiceUser(Path release, String... arguments) {
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -154,7 +159,7 @@ public record Installation(InstallLayout layout, Host host) {
                 "PATH=/usr/bin:/bin",
                 "HOME=" + layout.state().root(),
                 "JAVA_HOME=" + System.getProperty("java.home"),
-                layout.current().resolve("capi").toString()));
+                release.resolve("capi").toString()));
     command.addAll(List.of(arguments));
     Host.Result result = host.run(command);
     if (!result.succeeded()) {

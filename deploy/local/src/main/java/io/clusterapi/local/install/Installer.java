@@ -198,6 +198,7 @@ public record Installer(Installation installation, List<InstallStep> steps, Cons
   public void start(InstallPlan plan) {
     installation.systemd().start();
     new StartMonitor(installation, out).awaitReady(plan.options());
+    steps.forEach(step -> step.started(plan));
     // The first start has unpacked programs, which a power cut must not leave half written.
     List.of(plan.layout().state().root(), plan.layout().units(), plan.layout().releases())
         .forEach(installation.files()::sync);

@@ -1,8 +1,10 @@
 package io.clusterapi.local.upgrade;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.install.DataFormat;
 import io.clusterapi.clusterctl.install.Text;
+import io.clusterapi.failure.PlainWords;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.StateFolder;
 import java.io.IOException;
@@ -27,15 +29,25 @@ record Backup(StateFolder state) {
   private static final List<Component> SERVERS = List.of(Component.KAFKA, Component.POSTGRES);
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** The target build of the upgrade, and a summary of the data before it. */
-  record Contents(String version, DataFormat format, StoredData data) {}
+  /**
+   * The target build of the upgrade, and a summary of the data before it.
+   *
+   * @param withoutData whether there is only this summary, because a server is external
+   */
+  record Contents(String version, DataFormat format, StoredData data, boolean withoutData) {}
 
   /** Empty unless there is a complete backup. */
-  Optional<Contents> contents() throws IOException {
+  Optional<Contents> contents() {
     Path file = folder().resolve(CONTENTS);
-    return Files.exists(file)
-        ? Optional.of(JSON.readValue(file.toFile(), Contents.class))
-        : Optional.empty();
+    try {
+      return Files.exists(file)
+          ? Optional.of(JSON.readValue(file.toFile(), Contents.class))
+          : Optional.empty();
+    } catch (IOException e) {
+      throw new Failure(
+          "Cannot read %s: %s.".formatted(file, PlainWords.of(e)),
+          "Move its directory away to do without that copy.");
+    }
   }
 
   /** Replaces the backup of an earlier upgrade once the new one is on disk. */
@@ -43,9 +55,15 @@ record Backup(StateFolder state) {
     Path draft = state.root().resolve(NAME + ".new");
     delete(draft);
     StateFolder.writePrivately(draft.resolve(CONTENTS), JSON.writeValueAsString(contents));
-    for (Component server : SERVERS) {
-      // Keeps owners, modes and the holes in Kafka's indexes, which Java's copy would fill.
-      run("cp", "-a", state.data(server).toString(), draft.toString());
+    try {
+      for (Component server : contents.withoutData() ? List.<Component>of() : SERVERS) {
+        // Keeps owners, modes and the holes in Kafka's indexes, which Java's copy would fill.
+        run("cp", "-a", state.data(server).toString(), draft.toString());
+      }
+    } catch (Failure incomplete) {
+      // It may have filled the disk.
+      delete(draft);
+      throw incomplete;
     }
     flush(draft);
     discard();
@@ -54,7 +72,7 @@ record Backup(StateFolder state) {
 
   /** Whether a restore was interrupted. */
   boolean isHalfRestored() {
-    return Files.exists(folder().resolve(CONTENTS))
+    return contents().filter(made -> !made.withoutData()).isPresent()
         && !SERVERS.stream()
             .allMatch(
                 server ->
@@ -81,7 +99,7 @@ record Backup(StateFolder state) {
     discard();
   }
 
-  private void discard() throws IOException {
+  void discard() throws IOException {
     Files.deleteIfExists(folder().resolve(CONTENTS));
     delete(folder());
   }

@@ -2,7 +2,6 @@ package io.clusterapi.local.upgrade;
 
 import io.clusterapi.local.Component;
 import io.clusterapi.local.Options;
-import java.nio.file.Files;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -27,7 +26,7 @@ public record CloudOwner(String cluster, String mark, boolean hasInstance) {
 
   /** Reads them, whichever release stored them. */
   public static List<CloudOwner> readAll(Options options) {
-    return Files.isDirectory(options.state().data(Component.POSTGRES))
+    return LocalDatabase.exists(options)
         ? LocalDatabase.read(options, CloudOwner::select)
         : List.of();
   }

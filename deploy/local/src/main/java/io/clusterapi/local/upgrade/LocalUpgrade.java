@@ -3,14 +3,15 @@ package io.clusterapi.local.upgrade;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.install.DataFormat;
 import io.clusterapi.clusterctl.install.Text;
+import io.clusterapi.embedded.EmbeddedPostgres;
 import io.clusterapi.embedded.StartException;
 import io.clusterapi.local.Component;
+import io.clusterapi.local.ExternalServers;
 import io.clusterapi.local.Options;
 import io.clusterapi.local.StackListener;
 import io.clusterapi.local.StackRecords;
+import io.clusterapi.local.server.ConnectionChecks;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -30,13 +31,16 @@ public record LocalUpgrade(
   private static final String START = "3. Start the new services, which migrate their tables";
   private static final String RESTORED =
       "The data is as before the upgrade. Start the earlier version: ./capi up";
-  private static final String ROW = "%-17s %-7s %s";
+  private static final String CLOUD_FLAG =
+      "With real clouds, add --cloud real: versions before 0.7 do not remember it.";
+  private static final String NO_COPY =
+      "2. Copy no data, since a server is external. A rollback keeps the data";
 
   /** Prints the changes that {@link #apply} would make. */
   public void plan() {
     describe();
     out.accept("Steps:");
-    Stream.of(STOP, COPY, START).forEach(step -> out.accept("  " + step));
+    Stream.of(STOP, copiesData() ? COPY : NO_COPY, START).forEach(step -> out.accept("  " + step));
     out.accept("To upgrade: ./capi upgrade apply");
   }
 
@@ -47,15 +51,18 @@ public record LocalUpgrade(
     describe();
     out.accept(STOP);
     stopped(() -> {});
-    out.accept(COPY);
+    out.accept(copiesData() ? COPY : NO_COPY);
     if (backup()
         .contents()
         .filter(made -> made.version().equals(version) && made.format().equals(format))
         .isPresent()) {
       // The data may be half migrated by now.
-      out.accept("   The copy from the first run of this upgrade stays.");
+      out.accept(
+          "   The %s from the first run of this upgrade stays."
+              .formatted(copiesData() ? "copy" : "record"));
     } else {
-      Backup.Contents contents = new Backup.Contents(version, format, StoredData.read(options));
+      Backup.Contents contents =
+          new Backup.Contents(version, format, StoredData.read(options), !copiesData());
       stopped(() -> backup().make(contents));
     }
     out.accept(START);
@@ -75,15 +82,19 @@ public record LocalUpgrade(
    * @param force whether also when Clusters or Machines have come or gone since
    */
   public void rollBack(boolean force) throws IOException {
-    StoredData before =
+    Backup.Contents contents =
         backup()
             .contents()
             .orElseThrow(
                 () ->
                     Text.failure(
                         "There is no copy of the data from before an upgrade.",
-                        "Only ./capi upgrade apply makes one."))
-            .data();
+                        "Only ./capi upgrade apply makes one."));
+    StoredData before = contents.data();
+    if (contents.withoutData() || !copiesData()) {
+      rollBackKeepingData(before, force);
+      return;
+    }
     if (!force && !backup().isHalfRestored()) {
       if (!new StackRecords(options.state()).running().isEmpty()) {
         refuseToForget(before);
@@ -94,60 +105,56 @@ public record LocalUpgrade(
     stopped(backup()::restore);
     out.accept("The stack is stopped. The newer data is in " + Backup.REPLACED + "/.");
     out.accept(RESTORED);
-    out.accept("With real clouds, add --cloud real: versions before 0.7 do not remember it.");
+    out.accept(CLOUD_FLAG);
+  }
+
+  private void rollBackKeepingData(StoredData before, boolean force) throws IOException {
+    if (!before.wasWrittenByPeerOf(format)) {
+      throw Text.failure(
+          "The earlier version cannot read the upgraded data, and there is no copy of an external server.",
+          "Run ./capi down, and restore PostgreSQL and Kafka from your own backups.");
+    }
+    new LevelRollback(options, out)
+        .lower(() -> StoredData.read(options), before.featureLevel(), force);
+    stopped(backup()::discard);
+    out.accept("The stack is stopped, and keeps its data. Start the earlier version: ./capi up");
+    out.accept(CLOUD_FLAG);
   }
 
   private void refuseToForget(StoredData before) {
-    List<String> changed = StoredData.read(options).differences(before);
-    if (!changed.isEmpty()) {
-      throw Text.failure(
-          "The old data no longer matches the clouds. Made or deleted since the upgrade: "
-              + Text.some(changed)
-              + ".",
-          "Stay with this version. Or add --force, and remove from the clouds yourself what the old data does not know.");
-    }
+    StoredData.read(options).requireSameMachines(before);
   }
 
   private void describe() {
     if (backup().isHalfRestored()) {
       throw Text.failure("A rollback was interrupted.", "Finish it first: ./capi upgrade rollback");
     }
-    if (!Files.isDirectory(options.state().data(Component.POSTGRES))) {
+    if (!new ExternalServers(options).hasPostgres()) {
+      EmbeddedPostgres.requireSameMajor(options.state().data(Component.POSTGRES));
+    }
+    if (!LocalDatabase.exists(options)) {
       throw Text.failure(
           "There is no data to upgrade in\n  " + options.state().root(),
           "Name the state folder of the earlier version in CAPI_LOCAL_STATE.");
     }
     StoredData data = StoredData.read(options);
-    data.migrations()
-        .forEach(
-            (service, applied) -> {
-              if (!format.migrations().containsAll(applied)) {
-                throw Text.failure(
-                    "The tables of %s are at %s, which v%s does not know."
-                        .formatted(service, last(applied), version),
-                    "Use the newer version, or go back with ./capi upgrade rollback.");
-              }
-            });
-    out.accept(
-        "Upgrade to v%s (Clusters: %d, Machines: %d)"
-            .formatted(version, data.count("Cluster"), data.count("Machine")));
-    out.accept("");
-    out.accept(ROW.formatted("NAME", "TABLES", "MIGRATIONS TO APPLY"));
-    data.migrations()
-        .forEach(
-            (service, applied) -> {
-              List<String> missing = format.after(applied);
-              out.accept(
-                  ROW.formatted(
-                      service,
-                      last(applied),
-                      missing.isEmpty() ? "none" : String.join(", ", missing)));
-            });
-    out.accept("");
+    if (data.migrations().isEmpty() && new ExternalServers(options).hasPostgres()) {
+      throw Text.failure(
+          "The database of capi.postgres.url has no data to upgrade.",
+          "Use the settings of the earlier version.");
+    }
+    new ConnectionChecks(
+            options,
+            outage -> {
+              throw Text.failure(outage, "Nothing was changed.");
+            })
+        .run();
+    data.describeUpgrade(version, format, out);
   }
 
-  private static String last(List<String> migrations) {
-    return migrations.isEmpty() ? "-" : migrations.get(migrations.size() - 1).split(" ")[0];
+  /** One server's copy is of no use, since the other would keep newer revisions. */
+  private boolean copiesData() {
+    return new ExternalServers(options).isAllEmbedded();
   }
 
   /** Stops the stack, and lets no other command start it until the work is done. */

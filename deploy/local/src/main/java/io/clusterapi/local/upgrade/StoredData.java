@@ -1,6 +1,10 @@
 package io.clusterapi.local.upgrade;
 
+import io.clusterapi.clusterctl.install.DataFormat;
+import io.clusterapi.clusterctl.install.Text;
+import io.clusterapi.local.Component;
 import io.clusterapi.local.Options;
+import io.clusterapi.local.install.Installation;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -9,36 +13,59 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * A summary of a stack's database, whichever version wrote it.
  *
  * @param migrations the applied migrations, by service
  * @param managed the Clusters and Machines, each as {@code Kind namespace/name}, by UID
+ * @param featureLevel the highest of any service; 0 for releases without levels
  */
-record StoredData(Map<String, List<String>> migrations, Map<String, String> managed) {
+record StoredData(
+    Map<String, List<String>> migrations, Map<String, String> managed, int featureLevel) {
+  private static final String ROW = "%-17s %-7s %s";
+
+  static StoredData read(Installation installation) {
+    return LocalDatabase.read(installation, StoredData::summarize);
+  }
 
   static StoredData read(Options options) {
     return LocalDatabase.read(options, StoredData::summarize);
   }
 
   private static StoredData summarize(Connection database) throws SQLException {
-    StoredData data = new StoredData(new TreeMap<>(), new TreeMap<>());
+    Map<String, List<String>> migrations = new TreeMap<>();
+    Map<String, String> managed = new TreeMap<>();
+    int level = 0;
     for (var service :
         pairs(
                 database,
                 "select schemaname, replace(schemaname, '_', '-') from pg_tables where tablename = 'resource'")
             .entrySet()) {
+      // An external database may have the schemas of other programs.
+      if (Component.named(service.getValue()).isEmpty()) {
+        continue;
+      }
       database.setSchema(service.getKey());
+      if (!pairs(database, "select 1, 1 where to_regclass('compatibility') is not null")
+          .isEmpty()) {
+        level =
+            Math.max(
+                level,
+                Integer.parseInt(
+                    pairs(database, "select 'level', coalesce(feature_level, 1) from compatibility")
+                        .get("level")));
+      }
       String applied =
           "select version, 'V' || version || ' ' || description from flyway_schema_history where success and version is not null order by installed_rank";
-      data.migrations.put(service.getValue(), List.copyOf(pairs(database, applied).values()));
-      data.managed.putAll(
+      migrations.put(service.getValue(), List.copyOf(pairs(database, applied).values()));
+      managed.putAll(
           pairs(
               database,
               "select uid, split_part(kind, '.', 1) || ' ' || namespace || '/' || name from resource where kind in ('Cluster.cluster.x-k8s.io', 'Machine.cluster.x-k8s.io')"));
     }
-    return data;
+    return new StoredData(migrations, managed, level);
   }
 
   private static Map<String, String> pairs(Connection database, String query) throws SQLException {
@@ -62,5 +89,53 @@ record StoredData(Map<String, List<String>> migrations, Map<String, String> mana
     all.putAll(other.managed);
     all.keySet().removeIf(uid -> managed.containsKey(uid) && other.managed.containsKey(uid));
     return all.values().stream().distinct().sorted().toList();
+  }
+
+  /** Prints the missing migrations, and rejects tables that are newer than the format. */
+  void describeUpgrade(String version, DataFormat format, Consumer<String> out) {
+    migrations.forEach(
+        (service, applied) -> {
+          if (!format.migrations().containsAll(applied)) {
+            throw Text.failure(
+                "The tables of %s are at %s, which v%s does not know."
+                    .formatted(service, last(applied), version),
+                "Use the newer version, or go back with ./capi upgrade rollback.");
+          }
+        });
+    out.accept(
+        "Upgrade to v%s (Clusters: %d, Machines: %d)"
+            .formatted(version, count("Cluster"), count("Machine")));
+    out.accept("");
+    out.accept(ROW.formatted("NAME", "TABLES", "MIGRATIONS TO APPLY"));
+    migrations.forEach(
+        (service, applied) -> {
+          List<String> missing = format.after(applied);
+          out.accept(
+              ROW.formatted(
+                  service, last(applied), missing.isEmpty() ? "none" : String.join(", ", missing)));
+        });
+    out.accept("");
+  }
+
+  private static String last(List<String> migrations) {
+    return migrations.isEmpty() ? "-" : migrations.get(migrations.size() - 1).split(" ")[0];
+  }
+
+  /** Whether the release that wrote this data also runs on the tables of that format. */
+  boolean wasWrittenByPeerOf(DataFormat newer) {
+    return featureLevel > 0
+        && migrations.values().stream().anyMatch(applied -> applied.size() >= newer.oldestBuild());
+  }
+
+  /** Rejects a return to data that lacks Clusters or Machines, or has deleted ones. */
+  void requireSameMachines(StoredData before) {
+    List<String> changed = differences(before);
+    if (!changed.isEmpty()) {
+      throw Text.failure(
+          "The old data no longer matches the clouds. Made or deleted since the upgrade: "
+              + Text.some(changed)
+              + ".",
+          "Stay with this version. Or add --force, and remove from the clouds yourself what the old data does not know.");
+    }
   }
 }

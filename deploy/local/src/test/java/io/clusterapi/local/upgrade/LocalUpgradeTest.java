@@ -1,12 +1,16 @@
 package io.clusterapi.local.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.install.DataFormat;
 import io.clusterapi.embedded.CacheFolder;
+import io.clusterapi.embedded.EmbeddedPostgres;
+import io.clusterapi.embedded.PostgresSettings;
 import io.clusterapi.embedded.StartException;
 import io.clusterapi.local.Component;
+import io.clusterapi.local.LocalSettings;
 import io.clusterapi.local.LocalStack;
 import io.clusterapi.local.ManagementPki;
 import io.clusterapi.local.Options;
@@ -18,6 +22,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -88,6 +93,51 @@ class LocalUpgradeTest {
       Files.writeString(golden, actual);
     }
     assertThat(golden).hasContent(actual);
+  }
+
+  @Test
+  void anExternalDatabaseIsPlannedAndKeepsItsData() throws Exception {
+    try (EmbeddedPostgres server =
+            EmbeddedPostgres.start(PostgresSettings.in(project.resolve("own")).withDurable(false));
+        Connection database =
+            DriverManager.getConnection("jdbc:" + server.reactiveUrl(), "capi", "capi");
+        Statement statement = database.createStatement()) {
+      statement.execute(
+          """
+          create table resource (of_another_program int);
+          create schema machine_svc;
+          set search_path to machine_svc;
+          create table resource (uid text, kind text, namespace text, name text);
+          create table compatibility as select 1 feature_level;
+          create table flyway_schema_history as select 1 installed_rank, '1' as version, 'first' description, true success;
+          """);
+      Path password = Files.writeString(project.resolve("password"), "wrong");
+      Map<String, String> settings =
+          Map.of(
+              "capi.postgres.url",
+              server.reactiveUrl(),
+              "capi.postgres.password-file",
+              password.toString());
+      options = Options.of(project, LocalSettings.of(project, settings, Map.of()));
+      LocalUpgrade upgrade =
+          new LocalUpgrade(
+              options,
+              "2.0.0",
+              new DataFormat(List.of("V1 first", "V2 second"), "b", 2, 1),
+              said::add);
+      assertThatThrownBy(upgrade::plan).hasMessageContaining("capi.postgres.password-file");
+      Files.writeString(password, "capi");
+
+      upgrade.apply(() -> {});
+      statement.execute("update compatibility set feature_level = 2");
+      assertThatThrownBy(() -> upgrade.rollBack(false))
+          .hasMessageContaining("Cannot lower the feature level to 1");
+      statement.execute("update compatibility set feature_level = 1");
+      upgrade.rollBack(false);
+
+      assertThat(String.join("\n", said)).contains("V2 second", "Copy no data", "keeps its data");
+      assertThat(options.state().data(Component.POSTGRES)).doesNotExist();
+    }
   }
 
   private void show(String title, Executable command) throws Throwable {

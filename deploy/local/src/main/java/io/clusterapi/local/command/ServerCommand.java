@@ -1,0 +1,117 @@
+package io.clusterapi.local.command;
+
+import io.clusterapi.clusterctl.ApiClient;
+import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.clusterctl.install.PlaneLevel;
+import io.clusterapi.local.StackRecords;
+import io.clusterapi.local.install.InstallPlan;
+import io.clusterapi.local.install.Installation;
+import io.clusterapi.local.install.Installer;
+import io.clusterapi.local.install.Release;
+import io.clusterapi.local.server.Membership;
+import io.clusterapi.local.server.ServerJoin;
+import io.clusterapi.local.settings.SettingsFile;
+import io.clusterapi.local.terminal.ShellWord;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+
+@Command(
+    name = "server",
+    description = "Adds, lists and removes the servers of an installation.",
+    synopsisSubcommandLabel = "COMMAND",
+    mixinStandardHelpOptions = true)
+final class ServerCommand {
+  @ParentCommand private Capi capi;
+
+  @Command(
+      name = "invite",
+      description =
+          "Writes this installation's settings and keys into an encrypted join file, and prints its key.",
+      mixinStandardHelpOptions = true)
+  void invite(@Parameters(paramLabel = "FILE", description = "The file to create.") Path file) {
+    String key =
+        new ServerJoin(installation(), InstallCommand.steps(), System.err::println).invite(file);
+    System.err.printf(
+        "Wrote %s. With its key, it gives full access. Copy it to each new server, and run there:%n  sudo capi server join %s --address ADDRESS%n",
+        file, ShellWord.of(file.getFileName()));
+    capi.terminal().line(key);
+  }
+
+  @Command(
+      name = "join",
+      description = "Installs this package as a further server of an installation.",
+      mixinStandardHelpOptions = true)
+  void join(
+      @Parameters(paramLabel = "FILE", description = "The file of capi server invite.") Path file,
+      @Option(
+              names = "--address",
+              required = true,
+              paramLabel = "ADDRESS",
+              description = "Where the other servers reach this one (capi.local.server-address).")
+          String address,
+      @Option(
+              names = "--key-file",
+              paramLabel = "FILE",
+              description = "A file with the key, or /dev/stdin. Default: ask for it.")
+          Path keyFile) {
+    Installation installation = installation();
+    Release release = InstallCommand.release(capi);
+    String key = readKey(keyFile);
+    try (StackRecords.Lock lock = installation.lock()) {
+      InstallPlan plan =
+          new ServerJoin(installation, InstallCommand.steps(), capi.terminal()::line)
+              .prepare(release, file, key, address);
+      new Installer(installation, InstallCommand.steps(), capi.terminal()::line).apply(plan);
+      // This call reaches each service's leader, so it proves that they accept this server's keys.
+      new PlaneLevel(ApiClient.of(plan.options().state().adminKubeconfig())).read();
+      InstallCommand.finish(plan, capi.terminal());
+    }
+    capi.terminal().line("This server has joined. Add it to your load balancer.");
+  }
+
+  @Command(
+      name = "list",
+      description =
+          "Shows all servers. Exits with 1 if one is not ready, or has other keys or providers.",
+      mixinStandardHelpOptions = true)
+  int list() {
+    return new Membership(installation(), capi.terminal()::line).show() ? 0 : 1;
+  }
+
+  @Command(
+      name = "remove",
+      description = "Removes a lost or uninstalled server from the list.",
+      mixinStandardHelpOptions = true)
+  void remove(
+      @Parameters(paramLabel = "ADDRESS", description = "As capi server list shows it.")
+          String address) {
+    new Membership(installation(), capi.terminal()::line).remove(address);
+  }
+
+  private Installation installation() {
+    capi.server().requireRoot();
+    return capi.server();
+  }
+
+  private static String readKey(Path file) {
+    if (file != null) {
+      if (Files.notExists(file)) {
+        throw new Failure(
+            "The file of --key-file does not exist.", "Name a file that holds the key.");
+      }
+      return SettingsFile.read(file).text();
+    }
+    char[] typed =
+        System.console() == null ? null : System.console().readPassword("Key of the join file: ");
+    if (typed == null) {
+      throw new Failure(
+          "The key of the join file is missing.",
+          "Add --key-file, or run the command in a terminal.");
+    }
+    return new String(typed);
+  }
+}

@@ -1,0 +1,114 @@
+package io.clusterapi.local.server;
+
+import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.local.ExternalServers;
+import io.clusterapi.local.ServiceNetwork;
+import io.clusterapi.local.install.Installation;
+import io.clusterapi.local.install.Release;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** Reports this server to the others, and lists and removes servers. */
+public record Membership(Installation installation, Consumer<String> out) {
+  private static final String ROW = "%-24s %-24s %s";
+
+  /** Whether the installation is set up for several servers. */
+  public boolean isEnabled() {
+    return new ServiceNetwork(installation.options()).address().isPresent();
+  }
+
+  /** Stores this server's release and the digests of its keys. */
+  void report() {
+    try (ExternalDatabase database = connect()) {
+      new MemberTable(database).put(describeSelf());
+    }
+  }
+
+  /** Prints all servers. Returns whether they are ready, and agree with this one. */
+  public boolean show() {
+    requireEnabled();
+    Member self = describeSelf();
+    List<Member> members;
+    try (ExternalDatabase database = connect()) {
+      MemberTable table = new MemberTable(database);
+      table.put(self);
+      members = table.list();
+    }
+    MemberProbe probe = new MemberProbe(installation.layout().state());
+    boolean good = true;
+    out.accept(ROW.formatted("SERVER", "RELEASE", "STATE"));
+    for (Member member : members) {
+      Optional<String> problem = probe.findProblem(member);
+      out.accept(ROW.formatted(member.address(), member.release(), problem.orElse("ready")));
+      good &= problem.isEmpty();
+    }
+    for (Member member : members) {
+      List<String> differences = self.differences(member);
+      if (!differences.isEmpty()) {
+        good = false;
+        out.accept(
+            "warning: %s differs from this server in %s. Apply the change on all servers, and run on each: sudo capi status"
+                .formatted(member.address(), String.join(", ", differences)));
+      }
+    }
+    return good;
+  }
+
+  /** Removes a server that no longer runs from the list. */
+  public void remove(String address) {
+    try (ExternalDatabase database = connect()) {
+      MemberTable table = new MemberTable(database);
+      List<Member> members = table.list();
+      Member member =
+          members.stream()
+              .filter(each -> each.address().equals(address))
+              .findFirst()
+              .orElseThrow(
+                  () ->
+                      new Failure(
+                          "There is no server %s.".formatted(address),
+                          "The servers are: "
+                              + members.stream()
+                                  .map(Member::address)
+                                  .collect(Collectors.joining(", "))));
+      if (new MemberProbe(installation.layout().state()).isRunning(member)) {
+        throw new Failure(
+            "The server %s still runs.".formatted(address), "Run there first: sudo capi uninstall");
+      }
+      table.remove(address);
+    }
+    out.accept(
+        "Removed %s. This revokes no key: if its disk is not erased, replace the installation's keys."
+            .formatted(address));
+  }
+
+  void requireEnabled() {
+    if (!isEnabled()) {
+      throw new Failure(
+          "This installation is a single server, since %s is not set."
+              .formatted(ServiceNetwork.ADDRESS),
+          "Follow docs/guide/high-availability.md.");
+    }
+  }
+
+  private ExternalDatabase connect() {
+    if (!new ExternalServers(installation.options()).hasPostgres()) {
+      requireEnabled();
+    }
+    return new ExternalDatabase(installation.options());
+  }
+
+  private Member describeSelf() {
+    Release release =
+        installation
+            .currentRelease()
+            .orElseThrow(() -> new Failure("Nothing is installed.", "Run: sudo capi install"));
+    return Member.of(
+        installation.options(),
+        release.name(),
+        ReleaseFormat.read(release.source()).featureLevel(),
+        new SharedKeys(installation.layout().state().root()));
+  }
+}

@@ -1,0 +1,131 @@
+package io.clusterapi.local.server;
+
+import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.local.ServiceNetwork;
+import io.clusterapi.local.install.EnvironmentFile;
+import io.clusterapi.local.install.InstallLayout;
+import io.clusterapi.local.install.InstallPlan;
+import io.clusterapi.local.install.InstallPlanner;
+import io.clusterapi.local.install.InstallStep;
+import io.clusterapi.local.install.Installation;
+import io.clusterapi.local.install.Release;
+import io.clusterapi.local.install.SystemFiles;
+import io.clusterapi.local.settings.SettingsFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Passes an installation's settings and keys to a further server. */
+public record ServerJoin(Installation installation, List<InstallStep> steps, Consumer<String> out) {
+  /** Writes a join file from the applied settings, and returns its key. */
+  public String invite(Path file) {
+    Membership membership = new Membership(installation, out);
+    membership.requireEnabled();
+    membership.report();
+    InstallLayout layout = installation.layout();
+    Path root = layout.configuration();
+    EnvironmentFile environment = EnvironmentFile.read(layout.appliedEnvironment());
+    Map<String, String> texts = new TreeMap<>();
+    // Also the paths within a value, such as the sslrootcert of a URL.
+    Pattern mention = Pattern.compile(Pattern.quote(root + "/") + "[^&,\"\\p{Cntrl}]+");
+    Stream.of(
+            installation.options().serviceSettings(),
+            installation.options().launcher().values(),
+            environment.variables())
+        .flatMap(values -> values.values().stream())
+        .flatMap(value -> mention.matcher(value).results())
+        .map(found -> Path.of(found.group()).normalize())
+        .filter(path -> path.startsWith(root) && Files.isRegularFile(path))
+        .forEach(
+            path -> {
+              try {
+                texts.put(root.relativize(path).toString(), Files.readString(path));
+              } catch (IOException e) {
+                out.accept(
+                    "warning: %s is not readable as UTF-8 text. Copy it to the new server yourself."
+                        .formatted(path));
+              }
+            });
+    texts.put(
+        root.relativize(layout.settings()).toString(),
+        installation.appliedSettings().without(ServiceNetwork.ADDRESS).text());
+    texts.put(root.relativize(layout.environment()).toString(), environment.render());
+    String release = installation.currentRelease().orElseThrow().name();
+    return new JoinFile(
+            release.substring(0, release.lastIndexOf('-')),
+            texts,
+            new SharedKeys(layout.state().root()).read())
+        .write(file);
+  }
+
+  /** Unpacks a join file and checks the result. If a check fails, it removes what it unpacked. */
+  public InstallPlan prepare(Release release, Path file, String key, String address) {
+    JoinFile content = JoinFile.read(file, key);
+    InstallLayout layout = installation.layout();
+    new SharedKeys(layout.state().root())
+        .read()
+        .forEach(
+            (name, text) -> {
+              if (SharedKeys.mustBeEqual(name)
+                  && !text.equals(content.keys().getOrDefault(name, text))) {
+                throw new Failure(
+                    "This server has other keys than the join file: %s."
+                        .formatted(layout.state().root().resolve(name)),
+                    "If its data is no longer needed, delete it: sudo capi uninstall --purge");
+              }
+            });
+    Map<Path, String> texts = new TreeMap<>();
+    content
+        .configuration()
+        .forEach((name, text) -> texts.put(layout.configuration().resolve(name), text));
+    texts.forEach(this::requireAbsentOrEqual);
+    content
+        .keys()
+        .forEach((name, text) -> texts.put(SharedKeys.staging(layout).resolve(name), text));
+    SystemFiles files = installation.files();
+    files.delete(SharedKeys.staging(layout));
+    List<Path> created = new ArrayList<>();
+    try {
+      texts.forEach((path, text) -> create(path, text, created));
+      return new InstallPlanner(installation, steps, out)
+          .plan(release, Map.of(ServiceNetwork.ADDRESS, address), Optional.empty());
+    } catch (RuntimeException e) {
+      created.forEach(files::delete);
+      throw e;
+    }
+  }
+
+  private void requireAbsentOrEqual(Path path, String text) {
+    SettingsFile own = SettingsFile.read(path);
+    SettingsFile wanted = new SettingsFile(path, text);
+    boolean equal =
+        path.equals(installation.layout().settings())
+            ? own.without(ServiceNetwork.ADDRESS).values().equals(wanted.values())
+            : own.equals(wanted);
+    if (Files.exists(path) && !equal) {
+      throw new Failure(
+          path + " exists, and differs from the join file's.",
+          "Move it away. Nothing was changed.");
+    }
+  }
+
+  /** Notes the file, or the topmost directory that it creates for it. */
+  private void create(Path file, String text, List<Path> created) {
+    if (Files.notExists(file)) {
+      Path top = file;
+      while (Files.notExists(top.getParent())) {
+        top = top.getParent();
+      }
+      created.add(top);
+      installation.files().write(file, text, "rw-------");
+    }
+  }
+}

@@ -1,0 +1,159 @@
+package io.clusterapi.local.upgrade;
+
+import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.clusterctl.install.DataFormat;
+import io.clusterapi.local.ExternalServers;
+import io.clusterapi.local.Options;
+import io.clusterapi.local.StackRecords;
+import io.clusterapi.local.install.Host;
+import io.clusterapi.local.install.InstallLayout;
+import io.clusterapi.local.install.Installation;
+import io.clusterapi.local.install.Release;
+import io.clusterapi.local.server.ReleaseFormat;
+import io.clusterapi.local.upgrade.UpgradeRecord.Phase;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Returns an installation to the release before its last upgrade. A second call finishes an
+ * interrupted one.
+ *
+ * @param restoreData whether the data returns to its copy from before the upgrade
+ * @param force whether to accept the loss of Machines, or objects that use newer fields
+ */
+public record InstallationRollback(
+    Installation installation,
+    boolean restoreData,
+    boolean force,
+    boolean allowOutage,
+    Consumer<String> out) {
+  public void run() {
+    InstallLayout layout = installation.layout();
+    try (UpgradeTurn turn = new UpgradeTurn(installation.options())) {
+      turn.take();
+      Release previous;
+      try (StackRecords.Lock lock = installation.lock()) {
+        previous = switchBack(turn);
+      }
+      out.accept("Starting release %s.".formatted(previous.name()));
+      // Only that release knows its own units. Its command takes the lock itself.
+      Host.Result started = call(previous, "install");
+      if (!started.succeeded()) {
+        installation.systemd().start();
+        throw new Failure(
+            message(started), "Fix the cause, and continue: sudo capi upgrade rollback");
+      }
+      installation.files().delete(UpgradeRecord.file(layout));
+      out.accept("This server runs release %s again.".formatted(previous.name()));
+    }
+  }
+
+  private Release switchBack(UpgradeTurn turn) {
+    InstallLayout layout = installation.layout();
+    UpgradeRecord record =
+        UpgradeRecord.read(layout)
+            .orElseThrow(
+                () ->
+                    new Failure(
+                        "There is no upgrade to roll back.",
+                        "Only the last capi upgrade apply can be undone."));
+    Path directory = layout.releases().resolve(record.previous());
+    if (!Files.isDirectory(directory)) {
+      throw new Failure(
+          directory + " is missing, so the earlier release cannot start.",
+          "Restore that directory. Nothing was changed.");
+    }
+    Release previous = Release.of(directory, layout);
+    boolean switched = !installation.currentRelease().equals(Optional.of(previous));
+    // The copy is also of use when the earlier release has failed on the newer data.
+    boolean restores =
+        record.phase() == Phase.RESTORING
+            || (restoreData
+                && (switched || (record.phase() == Phase.ROLLING_BACK && record.hasCopy())));
+    if (record.phase() != Phase.RESTORING && (switched || restores)) {
+      prepare(record, previous, turn);
+    }
+    // An upgrade that never changed the link may have left the copy of an older upgrade.
+    boolean keepsCopy =
+        record.hasCopy() && !restores && (switched || record.phase() != Phase.UPGRADING);
+    UpgradeRecord rollingBack = new UpgradeRecord(record.previous(), keepsCopy, Phase.ROLLING_BACK);
+    (restores ? record.in(Phase.RESTORING) : rollingBack).write(installation);
+    if (switched || restores) {
+      installation.systemd().stop();
+    }
+    if (restores) {
+      installation.runAsServiceUser("upgrade", "restore-data");
+      installation.files().sync(layout.state().root());
+      out.accept(
+          "The data is as before the upgrade. The newer data is in %s."
+              .formatted(layout.state().root().resolve(Backup.REPLACED)));
+    }
+    installation.activate(previous);
+    rollingBack.write(installation);
+    return previous;
+  }
+
+  /** Proves that the earlier release can run, and lowers the feature level for it. */
+  private void prepare(UpgradeRecord record, Release previous, UpgradeTurn turn) {
+    Host.Result checked = call(previous, "upgrade", "preflight");
+    if (!checked.succeeded()) {
+      throw new Failure(
+          "Release %s cannot run here. %s".formatted(previous.name(), message(checked)), "");
+    }
+    if (!allowOutage) {
+      turn.requireStandby();
+    }
+    Options options = installation.options();
+    Optional<Backup.Contents> copy =
+        new Backup(options.state())
+            .contents()
+            .filter(any -> record.hasCopy() && new ExternalServers(options).isAllEmbedded());
+    if (restoreData) {
+      StoredData before =
+          copy.orElseThrow(
+                  () ->
+                      new Failure(
+                          "--restore-data: there is no copy. An upgrade copies the data only if both PostgreSQL and Kafka are embedded.",
+                          "Roll back without that flag, or restore a backup."))
+              .data();
+      if (!force) {
+        StoredData.read(installation).requireSameMachines(before);
+      }
+      return;
+    }
+    DataFormat format = ReleaseFormat.read(previous.source());
+    if (!force && !format.runsBeside(ReleaseFormat.read(installation.layout().current()))) {
+      throw new Failure(
+          "Release %s cannot read the upgraded data.".formatted(previous.name()),
+          copy.isPresent()
+              ? "Add --restore-data, which loses the changes since the upgrade."
+              : "Stop all servers, restore PostgreSQL and Kafka from your backups, and add --force.");
+    }
+    new LevelRollback(options, out)
+        .lower(() -> StoredData.read(installation), format.featureLevel(), force);
+  }
+
+  private Host.Result call(Release release, String... arguments) {
+    return installation
+        .host()
+        .run(
+            Stream.concat(
+                    Stream.of(
+                        "env",
+                        "JAVA_HOME="
+                            + installation
+                                .host()
+                                .environment()
+                                .getOrDefault("JAVA_HOME", System.getProperty("java.home")),
+                        release.source().resolve("capi").toString()),
+                    Stream.of(arguments))
+                .toList());
+  }
+
+  private static String message(Host.Result result) {
+    return result.output().strip().replaceFirst("(?m)^error: ", "");
+  }
+}
