@@ -9,6 +9,7 @@ import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.model.Mapper;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -16,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Creates ConfigMaps during a failure, and remembers those that the API has acknowledged. */
@@ -23,6 +25,7 @@ final class ConfigMapWriter implements AutoCloseable {
   private final ApiClient api;
   private final List<String> acknowledged = new CopyOnWriteArrayList<>();
   private final AtomicInteger failures = new AtomicInteger();
+  private final List<Long> times = new CopyOnWriteArrayList<>();
   private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
 
   /** Returns after the first writes. */
@@ -44,6 +47,7 @@ final class ConfigMapWriter implements AutoCloseable {
         .put("text", Stream.generate(UUID::randomUUID).limit(100).toList().toString());
     try {
       if (api.create(object)) {
+        times.add(System.nanoTime());
         acknowledged.add(name);
       }
     } catch (Failure outage) {
@@ -54,6 +58,19 @@ final class ConfigMapWriter implements AutoCloseable {
   void awaitWrites() {
     int before = acknowledged.size();
     await("new writes").atMost(Settings.patience()).until(() -> acknowledged.size() >= before + 5);
+  }
+
+  int failures() {
+    return failures.get();
+  }
+
+  /** The longest time between two acknowledged writes. */
+  Duration longestPause() {
+    return Duration.ofNanos(
+        IntStream.range(1, times.size())
+            .mapToLong(i -> times.get(i) - times.get(i - 1))
+            .max()
+            .orElseThrow());
   }
 
   void awaitFailure() {
