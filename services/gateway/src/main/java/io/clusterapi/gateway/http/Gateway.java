@@ -181,7 +181,8 @@ public final class Gateway {
         context,
         authorization.checkDocument(user, request.method().name(), request.path()),
         allowed -> {
-          if (!request.method().name().equals("GET") || !visible.answer(request)) {
+          if (!List.of("GET", "HEAD").contains(request.method().name())
+              || !visible.answer(request)) {
             throw ApiFailure.noSuchResource();
           }
         });

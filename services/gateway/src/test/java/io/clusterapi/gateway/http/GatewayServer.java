@@ -239,6 +239,7 @@ final class GatewayServer implements AutoCloseable {
                 hostPart,
                 2 * 1024 * 1024));
     router = Router.router(vertx);
+    new HeadResponses().mount(router);
     Gateway.PATHS.forEach(path -> router.route(path).handler(gateway::handle));
     server =
         vertx
