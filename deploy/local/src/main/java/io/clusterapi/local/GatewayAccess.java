@@ -1,7 +1,6 @@
 package io.clusterapi.local;
 
 import io.clusterapi.certificates.Pem;
-import io.clusterapi.certificates.ServingCertificate;
 import io.clusterapi.local.access.AccessSettings;
 import io.clusterapi.local.access.CertificateFiles;
 import io.clusterapi.schemas.WrongSetting;
@@ -66,7 +65,7 @@ public record GatewayAccess(Options options) {
                 key ->
                     options.serviceSettings().containsKey(key)
                         || System.getenv().containsKey(LocalSettings.variable(key)));
-    if (ownAddress || ServingCertificate.isLoopback(AccessSettings.certificateName(url()))) {
+    if (ownAddress || AccessSettings.isLoopback(url())) {
       return Optional.empty();
     }
     LauncherSettings launcher = options.launcher();

@@ -76,12 +76,7 @@ public final class ServingCertificate extends X509ExtendedKeyManager {
         !names.isEmpty() && names.get(0) instanceof SNIHostName name
             ? name.getAsciiName()
             : engine.getPeerHost();
-    return host != null && isLoopback(host);
-  }
-
-  /** Whether callers of this host get the loopback certificate. */
-  public static boolean isLoopback(String host) {
-    return LOOPBACK.matcher(host).matches();
+    return host != null && LOOPBACK.matcher(host).matches();
   }
 
   @Override

@@ -96,6 +96,11 @@ public record AccessSettings(
         .toList();
   }
 
+  /** Whether only this machine can call the URL. */
+  public static boolean isLoopback(URI url) {
+    return certificateName(url).matches("localhost|127(\\.\\d+){3}|0(:0){6}:1");
+  }
+
   /** The host as Java prints it for a certificate, where an IPv6 address is written in full. */
   public static String certificateName(URI url) {
     try {

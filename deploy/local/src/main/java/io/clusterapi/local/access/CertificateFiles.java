@@ -2,7 +2,6 @@ package io.clusterapi.local.access;
 
 import io.clusterapi.certificates.Pem;
 import io.clusterapi.certificates.PkiException;
-import io.clusterapi.certificates.ServingCertificate;
 import io.clusterapi.certificates.Tls;
 import io.clusterapi.schemas.WrongSetting;
 import io.clusterapi.schemas.kafka.PemFiles;
@@ -45,7 +44,7 @@ public record CertificateFiles(Path certificate, Path key) {
   /** Checks that clients of the external URL will accept the certificate. */
   public void checkFor(URI url, Optional<Path> caFile, Instant now) {
     String host = AccessSettings.certificateName(url);
-    if (ServingCertificate.isLoopback(host)) {
+    if (AccessSettings.isLoopback(url)) {
       throw invalid(
           "would not be served, because %s gets the gateway's own certificate. Give %s another host"
               .formatted(host, AccessSettings.URL));
