@@ -3,6 +3,7 @@ package io.clusterapi.clusterctl;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.UnservedKinds;
+import io.clusterapi.model.usage.UsageMarks;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
 import io.fabric8.kubernetes.api.model.ListMeta;
@@ -222,7 +223,10 @@ public final class ApiClient {
                     new Failure(
                         "could not apply " + target + ": it was deleted meanwhile.",
                         "Run the command again."));
-    if (before.path("metadata").hasNonNull("deletionTimestamp")) {
+    if (before.at("/metadata/annotations").has(UsageMarks.USED_BY)) {
+      // This cancels a deletion that still waits for the object's users.
+      metadata.withObjectProperty("annotations").putNull(UsageMarks.USED_BY);
+    } else if (before.path("metadata").hasNonNull("deletionTimestamp")) {
       throw new Failure(
           "could not apply " + target + ": it is being deleted.",
           "Wait until it is gone, then run the command again.");

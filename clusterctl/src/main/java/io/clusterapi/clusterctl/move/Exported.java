@@ -15,6 +15,7 @@ import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MovingObjects;
 import io.clusterapi.model.move.UpstreamLayout;
 import io.clusterapi.model.operations.Protection;
+import io.clusterapi.model.usage.UsageMarks;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -32,7 +33,8 @@ final class Exported {
           INFRASTRUCTURE_TEMPLATE,
           "machine.cluster.x-k8s.io/bootstrap-template",
           "bootstrap.cluster.x-k8s.io/kubernetes-version",
-          "cluster.x-k8s.io/conversion-data");
+          "cluster.x-k8s.io/conversion-data",
+          UsageMarks.USED_BY);
 
   private Exported() {}
 
@@ -150,6 +152,9 @@ final class Exported {
         object, "finalizers", finalizer -> !finalizer.asText().startsWith(Groups.OPERATIONS + "/"));
     if (object.at("/metadata/annotations") instanceof ObjectNode annotations) {
       annotations.properties().removeIf(annotation -> isOwn(annotation.getKey()));
+    }
+    if (object.at("/metadata/labels") instanceof ObjectNode labels) {
+      labels.remove(UsageMarks.RETAINED);
     }
     if (owners(object).findAny().isEmpty() && !Selection.isCluster(object)) {
       object.withObject("/metadata/labels").put(MOVE_LABEL, "");

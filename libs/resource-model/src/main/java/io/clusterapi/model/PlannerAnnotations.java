@@ -7,6 +7,7 @@ import io.clusterapi.model.operations.EtcdSnapshotSchedule;
 import io.clusterapi.model.rollout.RolloutAnnotations;
 import io.clusterapi.model.rollout.StageMember;
 import io.clusterapi.model.runtime.InPlaceMarks;
+import io.clusterapi.model.usage.UsageMarks;
 import java.util.List;
 
 /** The annotations that only planners write. The API keeps their stored values. */
@@ -27,7 +28,8 @@ public final class PlannerAnnotations {
           CredentialRotation.STEP,
           CredentialRotation.BEGUN,
           CredentialRotation.WORKERS_AFTER,
-          CertificateEnds.ANNOTATION);
+          CertificateEnds.ANNOTATION,
+          UsageMarks.RUNNING_TEMPLATE);
 
   private PlannerAnnotations() {}
 }

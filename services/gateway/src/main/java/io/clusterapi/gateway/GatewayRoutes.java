@@ -38,9 +38,9 @@ import io.clusterapi.gateway.write.Writes;
 import io.clusterapi.http.OpenWatches;
 import io.clusterapi.http.ServiceInfo;
 import io.clusterapi.model.AccessKinds;
-import io.clusterapi.model.CredentialUser;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.feature.Features;
+import io.clusterapi.model.usage.ObjectUser;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -110,7 +110,7 @@ public class GatewayRoutes {
     reviews.add(
         new IdentityUsers(
             authorization,
-            (owner, request) -> connections.client().call(owner, CredentialUser.CALL, request)));
+            (owner, request) -> connections.client().call(owner, ObjectUser.CALL, request)));
     if (checkReferences) {
       reviews.addAll(
           List.of(

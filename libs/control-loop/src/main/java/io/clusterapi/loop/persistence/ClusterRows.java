@@ -3,7 +3,6 @@ package io.clusterapi.loop.persistence;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.events.ClusterDesired;
-import io.clusterapi.events.Meta;
 import io.clusterapi.loop.database.Sessions;
 import io.clusterapi.loop.persistence.seal.SecretSeal;
 import io.clusterapi.loop.plan.ClusterKey;
@@ -153,11 +152,8 @@ public class ClusterRows {
         .call(new SchemaTable(pool)::learnPayloads);
   }
 
-  /**
-   * The metadata that cluster-svc has published of a Cluster; of the whole namespace for a shared
-   * key.
-   */
-  public Uni<List<Meta>> readPublishedClusters(ClusterKey key) {
+  /** What cluster-svc has published of a Cluster; of the whole namespace for a shared key. */
+  public Uni<List<ClusterDesired>> readPublishedClusters(ClusterKey key) {
     Tuple values = Tuple.of(Topics.CLUSTER_DESIRED.name(), key.namespace());
     return pool.preparedQuery(
             "select topic, namespace, kind, name, source_revision, payload"
@@ -169,7 +165,7 @@ public class ClusterRows {
             rows -> {
               List<ViewRow> views = new ArrayList<>();
               rows.forEach(row -> view(row, views));
-              return views.stream().map(view -> ((ClusterDesired) view.state()).getMeta()).toList();
+              return views.stream().map(view -> (ClusterDesired) view.state()).toList();
             });
   }
 

@@ -7,9 +7,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.AccessKinds;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
-import io.clusterapi.model.ManagedService;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
+import io.clusterapi.model.usage.Usage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,7 +74,7 @@ public final class ObjectShape {
       return named;
     }
     String label = metadata.path("labels").path(CLUSTER_LABEL).asText("");
-    return isReferredTo(kind) ? adopter(object, label) : label;
+    return Usage.isFoundation(kind) ? adopter(object, label) : label;
   }
 
   /**
@@ -99,14 +99,8 @@ public final class ObjectShape {
     return owners.isEmpty() ? label : owners.get(0);
   }
 
-  /** Infrastructure clusters and control planes. */
-  private static boolean isReferredTo(Kind kind) {
-    return ManagedService.isOfControlPlane(kind.group(), kind.kind())
-        || (kind.group().equals(Groups.INFRASTRUCTURE) && kind.kind().endsWith("Cluster"));
-  }
-
   private static boolean isForAll(Kind kind) {
-    return kind.kind().endsWith("Template")
+    return Usage.isTemplate(kind)
         || kind.kind().endsWith("Identity")
         || kind.kind().equals("ClusterClass")
         || kind.kind().equals("HelmChartProxy")

@@ -37,4 +37,9 @@ public record StoredResource(
   public ObjectNode object() {
     return (ObjectNode) content.tree();
   }
+
+  /** The same revision with other content, as the state from which a write starts. */
+  public StoredResource with(ObjectNode object) {
+    return new StoredResource(kind, uid, namespace, name, cluster, revision, object);
+  }
 }

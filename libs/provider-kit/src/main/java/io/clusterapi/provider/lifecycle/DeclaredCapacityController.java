@@ -1,5 +1,6 @@
 package io.clusterapi.provider.lifecycle;
 
+import io.clusterapi.http.deletion.HoldPlanner;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.ResourcePlan;
@@ -31,6 +32,7 @@ public abstract class DeclaredCapacityController<T extends HasMetadata> implemen
                 plan.because(capacity.note());
               });
     }
+    plan.effects(HoldPlanner.watchIfRetained(template));
     return plan.build();
   }
 

@@ -10,6 +10,7 @@ import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.ResourcePlan;
+import io.clusterapi.model.usage.UsageMarks;
 import io.clusterapi.planning.Note;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.AccountFindings;
@@ -237,6 +238,9 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
                       machines.stream().limit(5).map(m -> m.getMetadata().getName()).toList())),
           snapshot);
       return plan.build();
+    }
+    if (Marks.annotation(object, UsageMarks.USED_BY).isPresent()) {
+      object.getMetadata().getAnnotations().remove(UsageMarks.USED_BY);
     }
     if (Marks.managedElsewhere(object)) {
       plan.effect(new Effect.Remember(object, null));

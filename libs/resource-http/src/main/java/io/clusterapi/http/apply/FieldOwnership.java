@@ -72,6 +72,7 @@ public final class FieldOwnership {
     merged = (ObjectNode) Merge.prune(merged, dropped, wanted, others, shape);
     managed.disown(changed, manager);
     managed.disown(dropped, manager);
+    SafeguardFields.handOver(kind, managed, wanted, now);
     managed.own(manager, wanted, kind.apiVersion(), now);
     managed.into(merged);
     return merged;
@@ -92,6 +93,9 @@ public final class FieldOwnership {
         live == null || subresource.isEmpty()
             ? ManagedFields.sent(next, live)
             : ManagedFields.of(live);
+    if (live != null) {
+      SafeguardFields.undoTakeover(kind, live, managed, now);
+    }
     ObjectNode before =
         live == null
             ? com.fasterxml.jackson.databind.node.JsonNodeFactory.instance.objectNode()

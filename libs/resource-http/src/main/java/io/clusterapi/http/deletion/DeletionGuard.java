@@ -1,118 +1,174 @@
 package io.clusterapi.http.deletion;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.loop.persistence.StoredResource;
-import io.clusterapi.model.CredentialUser;
+import io.clusterapi.model.Owner;
+import io.clusterapi.model.ProviderCatalog;
+import io.clusterapi.model.ProviderDescriptor;
 import io.clusterapi.model.UsedObject;
 import io.clusterapi.model.feature.Features;
+import io.clusterapi.model.usage.Need;
+import io.clusterapi.model.usage.ObjectReferences;
+import io.clusterapi.model.usage.ObjectUser;
+import io.clusterapi.model.usage.Usage;
 import io.clusterapi.planning.Note;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/** Refuses the deletion of protected objects, and holds that of credentials in use. */
+/** Finds the users of an object, and rejects, holds or passes its deletion (ADR 0088). */
 public final class DeletionGuard {
+  /** It empties a Namespace, and deletes the copy of one that the host deletes already. */
+  public static final String NAMESPACES = "system:capi:namespaces";
+
+  /** It deletes only what the Cluster's own spec has dropped. */
+  private static final String TOPOLOGY = "system:capi:topology";
+
   private static final Duration ANSWER_TIME = Duration.ofSeconds(2);
 
   private final ResourceStore store;
-  private final PublishedClusters clusters;
-  private final Providers providers;
+  private final ClusterSource clusters;
+  private final Services services;
 
-  /** The way to each provider's {@link CredentialUsers}. */
+  /** The way to each service's {@link ReferenceSearch}. */
   @FunctionalInterface
-  public interface Providers {
-    Uni<List<CredentialUser>> findUsers(String provider, UsedObject used);
+  public interface Services {
+    Uni<List<ObjectUser>> findUsers(Owner service, UsedObject used);
   }
 
-  public DeletionGuard(ResourceStore store, PublishedClusters clusters, Providers providers) {
+  /** The users by the id of their service, and whether every service has answered. */
+  private record Answers(Map<String, List<ObjectUser>> byService, boolean complete) {
+    List<ObjectUser> users() {
+      return new TreeMap<>(byService).values().stream().flatMap(List::stream).toList();
+    }
+  }
+
+  public DeletionGuard(ResourceStore store, ClusterSource clusters, Services services) {
     this.store = store;
     this.clusters = clusters;
-    this.providers = providers;
-  }
-
-  /** Fails with 403 if a protection covers the object. */
-  public Uni<Void> checkUnprotected(StoredResource object, String user) {
-    return ProtectionRules.findProtector(object, user)
-        .map(clusters::read)
-        .orElseGet(() -> Uni.createFrom().item(List.of()))
-        .invoke(
-            protectors -> {
-              Optional<String> refusal = ProtectionRules.findRefusal(object, protectors);
-              if (refusal.isPresent()) {
-                throw ApiFailure.forbidden(
-                    object.kind().group(), object.kind().plural(), object.name(), refusal.get());
-              }
-            })
-        .replaceWithVoid();
-  }
-
-  /** The state in which to delete an object: with a finalizer if it is in use. */
-  public Uni<StoredResource> hold(StoredResource object) {
-    List<String> candidates = Holds.findCandidates(object);
-    if (candidates.isEmpty() || Holds.isDeleting(object.object())) {
-      return Uni.createFrom().item(object);
-    }
-    // A provider that is down must not keep Secrets that it may never have used.
-    Providers asked =
-        CredentialUser.isIdentity(object.kind())
-            ? providers
-            : (provider, used) ->
-                providers
-                    .findUsers(provider, used)
-                    .ifNoItem()
-                    .after(ANSWER_TIME)
-                    .fail()
-                    .onFailure()
-                    .recoverWithItem(List.of());
-    return findUsers(asked, candidates, object)
-        .map(
-            users ->
-                new StoredResource(
-                    object.kind(),
-                    object.uid(),
-                    object.namespace(),
-                    object.name(),
-                    object.cluster(),
-                    object.revision(),
-                    Holds.apply(object, users, Duration.ZERO)));
+    this.services = services;
   }
 
   /**
-   * Brings a held object up to date with its users. Fails if one of its holders does not answer.
+   * The object with the marks that its users call for. The caller stores a {@linkplain
+   * RetainedTemplates retained template}, and deletes any other result. Fails with 403 if the users
+   * forbid the deletion.
+   *
+   * @param forced whether the users shall not keep the object. A protection still counts
    */
-  Uni<StoredResource> review(StoredResource held, Duration age) {
-    return findUsers(providers, Holds.findHolders(held.object()), held)
-        .map(users -> Holds.apply(held, users, age))
+  public Uni<StoredResource> prepare(StoredResource object, String user, boolean forced) {
+    if (Holds.isDeleting(object.object())) {
+      return Uni.createFrom().item(object);
+    }
+    boolean emptying =
+        user.equals(NAMESPACES)
+            && (object.kind().kind().equals("Namespace") || Usage.isTemplate(object.kind()));
+    if (emptying || user.equals(TOPOLOGY)) {
+      return Uni.createFrom()
+          .item(() -> decide(object, List.of(), new Answers(Map.of(), true), true));
+    }
+    // A service that is down must not block the deletion of what it may never have used.
+    boolean lenient = object.kind().type() == Secret.class || Usage.isTemplate(object.kind());
+    return clusters
+        .findUsers(object)
         .chain(
-            next ->
-                store.replace(
-                    held,
-                    next,
-                    List.of(
-                        Holds.isHeld(next)
-                            ? new Note(HoldReason.UsersChanged, "its users have changed")
-                            : new Note(HoldReason.Released, "no cluster holds it any more"))));
+            direct ->
+                findServices(object, forced)
+                    .chain(asked -> ask(asked, object, lenient))
+                    .map(answers -> decide(object, direct, answers, forced)));
   }
 
-  private Uni<Map<String, List<CredentialUser>>> findUsers(
-      Providers asked, List<String> names, StoredResource object) {
-    UsedObject used = new UsedObject(object.kind().kind(), object.namespace(), object.name());
+  private static StoredResource decide(
+      StoredResource object, List<ObjectUser> direct, Answers answers, boolean forced) {
+    List<ObjectUser> users = Stream.concat(direct.stream(), answers.users().stream()).toList();
+    boolean retained =
+        RetainedTemplates.canRetain(object)
+            && (!answers.complete() || (!forced && !users.isEmpty()));
+    Optional<String> rejection = DeletionRules.findRejection(object, users, retained);
+    if (rejection.isPresent()) {
+      throw ApiFailure.forbidden(
+          object.kind().group(), object.kind().plural(), object.name(), rejection.get());
+    }
+    if (Usage.isTemplate(object.kind())) {
+      return object.with(
+          retained
+              ? RetainedTemplates.retain(object, users)
+              : RetainedTemplates.withoutMarks(object));
+    }
+    ObjectNode next =
+        Holds.apply(object, isCredential(object) ? answers.byService() : Map.of(), Duration.ZERO);
+    PendingDeletions.mark(next, users);
+    return object.with(next);
+  }
+
+  /**
+   * Brings a held or retained object up to date with its users. Fails if a service does not answer.
+   */
+  Uni<StoredResource> review(StoredResource held, Duration age) {
+    List<Note> changed = List.of(new Note(HoldReason.UsersChanged, "its users have changed"));
+    List<Note> released = List.of(new Note(HoldReason.Released, "no cluster holds it any more"));
+    if (RetainedTemplates.isRetained(held)) {
+      return findServices(held, false)
+          .chain(asked -> ask(asked, held, false))
+          .map(Answers::users)
+          .chain(
+              users ->
+                  users.isEmpty()
+                      ? store.delete(held, released)
+                      : store.replace(held, RetainedTemplates.retain(held, users), changed));
+    }
+    List<Owner> holders =
+        Holds.findHolders(held.object()).stream()
+            .flatMap(name -> ProviderCatalog.named(name).stream())
+            .map(ProviderDescriptor::owner)
+            .toList();
+    return ifCredentialsAreHeld(holders)
+        .chain(asked -> ask(asked, held, false))
+        .map(answers -> Holds.apply(held, answers.byService(), age))
+        .chain(next -> store.replace(held, next, Holds.isHeld(next) ? changed : released));
+  }
+
+  private Uni<List<Owner>> findServices(StoredResource object, boolean forced) {
+    List<Owner> all = ObjectReferences.findServices(object.kind(), object.object());
+    if (all.isEmpty() || !isCredential(object)) {
+      return Uni.createFrom().item(all);
+    }
+    return forced ? Uni.createFrom().item(List.of()) : ifCredentialsAreHeld(all);
+  }
+
+  private Uni<List<Owner>> ifCredentialsAreHeld(List<Owner> providers) {
     return store
         .readFeatureLevel()
-        .onItem()
-        .transformToMulti(
-            level ->
-                Multi.createFrom()
-                    .iterable(
-                        level < Features.HELD_CREDENTIALS.level() ? List.<String>of() : names))
+        .map(level -> level < Features.HELD_CREDENTIALS.level() ? List.of() : providers);
+  }
+
+  private static boolean isCredential(StoredResource object) {
+    return ObjectReferences.findNeed(object.kind()).equals(Optional.of(Need.CREDENTIALS));
+  }
+
+  private Uni<Answers> ask(List<Owner> asked, StoredResource object, boolean lenient) {
+    UsedObject used = ReferenceSearch.asUsed(object);
+    return Multi.createFrom()
+        .iterable(asked)
         .onItem()
         .transformToUniAndMerge(
-            provider -> asked.findUsers(provider, used).map(users -> Map.entry(provider, users)))
+            service -> {
+              Uni<Map.Entry<String, List<ObjectUser>>> answer =
+                  services.findUsers(service, used).map(users -> Map.entry(service.id(), users));
+              return lenient
+                  ? answer.ifNoItem().after(ANSWER_TIME).fail().onFailure().recoverWithNull()
+                  : answer;
+            })
         .collect()
-        .asMap(Map.Entry::getKey, Map.Entry::getValue);
+        .asMap(Map.Entry::getKey, Map.Entry::getValue)
+        .map(answers -> new Answers(answers, answers.size() == asked.size()));
   }
 }

@@ -1,10 +1,12 @@
 package io.clusterapi.http.deletion;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.loop.persistence.Fence;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.loop.persistence.StoredResource;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.runtime.WatchRequestListener;
+import io.clusterapi.model.usage.Usage;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
 import java.time.Clock;
@@ -23,6 +25,9 @@ public final class HoldWatch implements WatchRequestListener {
   private static final Logger LOG = Logger.getLogger(HoldWatch.class);
   private static final long SHORTEST_PAUSE_MILLIS = 1_000;
   private static final long LONGEST_PAUSE_MILLIS = 30_000;
+
+  /** No client waits for a retained template, and it may stay for weeks. */
+  private static final long LONGEST_TEMPLATE_PAUSE_MILLIS = 300_000;
 
   private final Vertx vertx;
   private final ResourceStore store;
@@ -44,7 +49,8 @@ public final class HoldWatch implements WatchRequestListener {
   public void observe(ClusterKey key, String uid, Map<String, Object> watchRequests) {
     if (watchRequests.get(HoldPlanner.WATCH) instanceof HoldPlanner.Held held) {
       Watch watch = new Watch(uid, key.namespace(), held);
-      if (byUid.putIfAbsent(uid, watch) == null) {
+      if (watch.equals(
+          byUid.merge(uid, watch, (old, next) -> old.held.equals(held) ? old : next))) {
         watch.schedule();
       }
     } else {
@@ -56,6 +62,7 @@ public final class HoldWatch implements WatchRequestListener {
     private final String uid;
     private final String namespace;
     private final HoldPlanner.Held held;
+    private final Instant begun = clock.instant();
     private volatile Duration age = Duration.ZERO;
 
     Watch(String uid, String namespace, HoldPlanner.Held held) {
@@ -66,8 +73,9 @@ public final class HoldWatch implements WatchRequestListener {
 
     void schedule() {
       if (equals(byUid.get(uid))) {
-        long pause =
-            Math.max(SHORTEST_PAUSE_MILLIS, Math.min(age.toMillis() / 10, LONGEST_PAUSE_MILLIS));
+        long longest =
+            Usage.isTemplate(held.kind()) ? LONGEST_TEMPLATE_PAUSE_MILLIS : LONGEST_PAUSE_MILLIS;
+        long pause = Math.max(SHORTEST_PAUSE_MILLIS, Math.min(age.toMillis() / 10, longest));
         vertx.setTimer(pause, timer -> run());
       }
     }
@@ -89,15 +97,16 @@ public final class HoldWatch implements WatchRequestListener {
 
     private Uni<?> review(Optional<StoredResource> found) {
       if (found
-          .filter(object -> object.uid().equals(uid) && Holds.isHeld(object.object()))
+          .filter(object -> object.uid().equals(uid))
+          .filter(object -> Holds.isHeld(object.object()) || RetainedTemplates.isRetained(object))
           .isEmpty()) {
         byUid.remove(uid, this);
         return Uni.createFrom().voidItem();
       }
+      JsonNode deleted = found.get().object().at("/metadata/deletionTimestamp");
       age =
           Duration.between(
-              Instant.parse(found.get().object().at("/metadata/deletionTimestamp").asText()),
-              clock.instant());
+              deleted.isTextual() ? Instant.parse(deleted.asText()) : begun, clock.instant());
       // A move may bring an identity before its users, which are in other namespaces.
       return fence.move().isPresent() || fence.hasStaleViews()
           ? Uni.createFrom().voidItem()

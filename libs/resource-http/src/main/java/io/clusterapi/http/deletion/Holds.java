@@ -4,10 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.loop.persistence.StoredResource;
-import io.clusterapi.model.CredentialUser;
-import io.clusterapi.model.Groups;
-import io.clusterapi.model.ProviderCatalog;
-import io.clusterapi.model.ProviderDescriptor;
+import io.clusterapi.model.Kind;
+import io.clusterapi.model.usage.ObjectUser;
+import io.clusterapi.model.usage.UsageMarks;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,29 +19,13 @@ import java.util.TreeMap;
  * the object has a finalizer on it.
  */
 public final class Holds {
-  static final String USED_BY = Groups.OPERATIONS + "/used-by";
 
   /** A manifest may list a Secret before its users, so their deletion may be on its way. */
   static final Duration SECRET_WAIT = Duration.ofSeconds(10);
 
-  private static final String FINALIZER_PREFIX = USED_BY + "-";
+  private static final String FINALIZER_PREFIX = UsageMarks.USED_BY + "-";
 
   private Holds() {}
-
-  /** The providers that could use an object. Most Secrets lack the keys of every cloud. */
-  static List<String> findCandidates(StoredResource object) {
-    if (CredentialUser.isIdentity(object.kind())) {
-      return List.of(object.kind().owner().id());
-    }
-    if (object.kind().type() != Secret.class) {
-      return List.of();
-    }
-    JsonNode data = object.object().path("data");
-    return ProviderCatalog.all().stream()
-        .filter(provider -> provider.mayHoldCredentials(data))
-        .map(ProviderDescriptor::name)
-        .toList();
-  }
 
   /** The providers that have a finalizer on an object. */
   static List<String> findHolders(JsonNode object) {
@@ -62,10 +45,10 @@ public final class Holds {
    * @param age the time since the deletion
    */
   static ObjectNode apply(
-      StoredResource object, Map<String, List<CredentialUser>> users, Duration age) {
+      StoredResource object, Map<String, List<ObjectUser>> users, Duration age) {
     boolean anyUserCounts = object.kind().type() != Secret.class || age.compareTo(SECRET_WAIT) < 0;
     ObjectNode next = release(object.object());
-    List<CredentialUser> holding = new ArrayList<>();
+    List<ObjectUser> holding = new ArrayList<>();
     new TreeMap<>(users)
         .forEach(
             (provider, all) -> {
@@ -75,12 +58,8 @@ public final class Holds {
               }
             });
     if (!holding.isEmpty()) {
-      // Every reader of the object sees this, so it names nothing in another namespace.
       next.withObject("/metadata/annotations")
-          .put(
-              USED_BY,
-              CredentialUser.describe(
-                  holding, user -> user.namespace().equals(object.namespace())));
+          .put(UsageMarks.USED_BY, ObjectUser.describeIn(object.namespace(), holding));
     }
     return next;
   }
@@ -92,7 +71,7 @@ public final class Holds {
       finalizers.removeIf(finalizer -> isFinalizer(finalizer.asText()));
     }
     if (next.at("/metadata/annotations") instanceof ObjectNode annotations) {
-      annotations.remove(USED_BY);
+      annotations.remove(UsageMarks.USED_BY);
     }
     return next;
   }
@@ -101,24 +80,13 @@ public final class Holds {
     return !findHolders(object).isEmpty();
   }
 
-  /** Tells the user who deletes a held object why it stays. */
-  public static List<String> warn(JsonNode object) {
-    if (!isHeld(object)) {
-      return List.of();
-    }
-    String kind = object.path("kind").asText();
+  static String describeStay(Kind kind) {
     String until =
-        kind.equals("Secret")
+        kind.type() == Secret.class
             ? "for %d s, and then while a user is being deleted or protected"
                 .formatted(SECRET_WAIT.toSeconds())
             : "until its last user is gone";
-    return List.of(
-        "%s %s is used by %s. It stays %s; --force deletes it at once"
-            .formatted(
-                kind,
-                object.at("/metadata/name").asText(),
-                object.at("/metadata/annotations").path(USED_BY).asText(),
-                until));
+    return "It stays " + until + "; --force deletes it at once";
   }
 
   static boolean isFinalizer(String finalizer) {

@@ -97,6 +97,16 @@ public final class LabelSelector {
         .toList();
   }
 
+  /** Also requires that a label is absent, unless this selector has a requirement for it. */
+  public LabelSelector excludingUnlessNamed(String label) {
+    if (requirements.stream().anyMatch(one -> one.key().equals(label))) {
+      return this;
+    }
+    List<Requirement> all = new ArrayList<>(requirements);
+    all.add(new Requirement(label, Operator.ABSENT, Set.of()));
+    return new LabelSelector(all);
+  }
+
   public boolean isEverything() {
     return requirements.isEmpty();
   }

@@ -9,5 +9,7 @@ public enum ApiReason implements Reason {
   StatusUpdated,
   Applied,
   Scaled,
-  DeletionRequested
+  DeletionRequested,
+  DeletionCanceled,
+  SafeguardRemoved
 }

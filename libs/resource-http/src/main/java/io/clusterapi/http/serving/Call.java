@@ -1,5 +1,7 @@
 package io.clusterapi.http.serving;
 
+import io.clusterapi.http.deletion.DeletionGuard;
+import io.clusterapi.http.deletion.RetainedTemplates;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.ApiPath;
 import io.clusterapi.http.protocol.FieldSelector;
@@ -8,8 +10,11 @@ import io.clusterapi.http.protocol.ListOptions;
 import io.clusterapi.http.protocol.Representation;
 import io.clusterapi.http.protocol.ReviewStage;
 import io.clusterapi.http.protocol.WriteIds;
+import io.clusterapi.loop.persistence.StoredResource;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.schema.FieldValidation;
+import io.clusterapi.model.usage.Usage;
+import io.clusterapi.model.usage.UsageMarks;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,8 +52,19 @@ public record Call(
     return path.name();
   }
 
+  /** A client's list or watch has retained templates only if its selector names their label. */
   public LabelSelector labels() {
-    return LabelSelector.parse(query.get("labelSelector"));
+    LabelSelector selector = LabelSelector.parse(query.get("labelSelector"));
+    return hidesRetained() ? selector.excludingUnlessNamed(UsageMarks.RETAINED) : selector;
+  }
+
+  /** Whether a stored object exists for this caller. */
+  boolean sees(StoredResource object) {
+    return !hidesRetained() || !RetainedTemplates.isRetained(object);
+  }
+
+  private boolean hidesRetained() {
+    return Usage.isTemplate(kind) && !isOfService() && !user.equals(DeletionGuard.NAMESPACES);
   }
 
   public FieldSelector fields() {

@@ -5,12 +5,15 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.http.deletion.DeletionGuard;
 import io.clusterapi.http.deletion.Holds;
+import io.clusterapi.http.deletion.PendingDeletions;
+import io.clusterapi.http.deletion.RetainedTemplates;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.Bodies;
 import io.clusterapi.loop.persistence.Propagation;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.loop.persistence.StoredResource;
 import io.clusterapi.model.Kind;
+import io.clusterapi.planning.Note;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import java.util.List;
@@ -55,7 +58,8 @@ final class DeleteHandler {
   Uni<Answer> delete(Call call, byte[] body) {
     Options options = options(call, body);
     return attempt(call, options, options.resourceVersion.isEmpty() ? ATTEMPTS : 1)
-        .map(last -> new Answer(200, outcome(call, last), Holds.warn(last)));
+        .map(
+            last -> new Answer(200, outcome(call, last), PendingDeletions.warn(call.kind(), last)));
   }
 
   /**
@@ -70,7 +74,7 @@ final class DeleteHandler {
             found ->
                 Multi.createFrom()
                     .iterable(found.items())
-                    .call(resource -> guard.checkUnprotected(resource, call.user()))
+                    .call(resource -> guard.prepare(resource, call.user(), options.forced))
                     .collect()
                     .last())
         .chain(
@@ -111,7 +115,9 @@ final class DeleteHandler {
             .chain(
                 found -> {
                   StoredResource live =
-                      found.orElseThrow(() -> ApiFailure.notFound(kind, call.name()));
+                      found
+                          .filter(object -> options.forced || call.sees(object))
+                          .orElseThrow(() -> ApiFailure.notFound(kind, call.name()));
                   Metadata.checkPreconditions(
                       kind, live.object(), options.resourceVersion, options.uid);
                   if (isDeleting(live)
@@ -144,20 +150,27 @@ final class DeleteHandler {
     if (!options.policyNamed && !isDeleting(live)) {
       refusePresetOrphan(live);
     }
-    return rules
-        .deletable(call.kind(), live.object())
-        .chain(() -> guard.checkUnprotected(live, call.user()))
-        .chain(() -> options.forced ? Uni.createFrom().item(live) : guard.hold(live))
+    return guard
+        .prepare(live, call.user(), options.forced)
         .chain(
             last ->
                 options.dryRun
                     ? store.checkWritable(call.namespace()).replaceWith(last)
-                    : store.delete(
-                        last,
-                        options.propagation,
-                        List.of(WriteHandler.note(ApiReason.DeletionRequested, call)),
-                        call.writeIds()))
+                    : write(call, options, live, last))
         .map(StoredResource::object);
+  }
+
+  private Uni<StoredResource> write(
+      Call call, Options options, StoredResource live, StoredResource last) {
+    List<Note> notes = List.of(WriteHandler.note(ApiReason.DeletionRequested, call));
+    if (RetainedTemplates.isRetained(last)) {
+      return store.replace(live, last.object(), notes, call.writeIds());
+    }
+    // A foreground deletion would take the dependants, such as a cluster's keys, during the wait.
+    boolean waits =
+        options.propagation == Propagation.FOREGROUND && PendingDeletions.isMarked(last.object());
+    return store.delete(
+        last, waits ? Propagation.BACKGROUND : options.propagation, notes, call.writeIds());
   }
 
   private static boolean isDeleting(StoredResource live) {

@@ -1,24 +1,26 @@
 package io.clusterapi.http.serving;
 
+import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.Meta;
 import io.clusterapi.events.ResourceChanged;
 import io.clusterapi.http.InternalCall;
 import io.clusterapi.http.ServiceClient;
-import io.clusterapi.http.deletion.CredentialUsers;
+import io.clusterapi.http.deletion.ClusterSource;
 import io.clusterapi.http.deletion.DeletionGuard;
 import io.clusterapi.http.deletion.HoldWatch;
+import io.clusterapi.http.deletion.ReferenceSearch;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.loop.persistence.ClusterRows;
 import io.clusterapi.loop.persistence.Fence;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.plan.ServiceDefinition;
-import io.clusterapi.model.CredentialUser;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
-import io.clusterapi.model.ProviderCatalog;
-import io.clusterapi.model.ProviderDescriptor;
 import io.clusterapi.model.UsedObject;
+import io.clusterapi.model.operations.Protection;
+import io.clusterapi.model.usage.ObjectUser;
+import io.clusterapi.model.usage.UsingCluster;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
@@ -30,34 +32,56 @@ import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 
-/** Connects the guard of deletions to the store and to the providers. */
+/** Connects the guard of deletions to the store and to the other services. */
 @Dependent
 class DeletionBeans {
   @Produces
   @Singleton
-  CredentialUsers users(
+  ReferenceSearch users(
       ServiceDefinition service, Config config, ResourceStore store, ClusterRows rows) {
-    return new CredentialUsers(
+    return new ReferenceSearch(
         service.owner(),
         key -> config.getOptionalValue(key, String.class),
         store,
-        rows::readPublishedClusters,
+        service.owner() == Owner.CLUSTER
+            ? ClusterSource.of(store)
+            : key -> readPublished(key, rows),
         () -> rows.read(ClusterKey.shared(""), Set.of()).map(DeletionBeans::namespaceLabels));
   }
 
   /** A stale view may lack the Cluster, or the protection that forbids a deletion. */
-  private static Uni<List<Meta>> readClusters(ClusterKey key, ClusterRows rows, Fence fence) {
+  private static Uni<List<UsingCluster>> readClusters(
+      ClusterKey key, ClusterRows rows, Fence fence) {
     return fence.hasStaleViews()
         ? Uni.createFrom()
             .failure(
                 ApiFailure.unavailable(
                     5,
                     "Kafka is being rebuilt from the database, so this service cannot tell whether a Cluster protects the object. Try again when clusterctl republish --status says that it has finished"))
-        : rows.readPublishedClusters(key);
+        : readPublished(key, rows);
+  }
+
+  private static Uni<List<UsingCluster>> readPublished(ClusterKey key, ClusterRows rows) {
+    return rows.readPublishedClusters(key)
+        .map(all -> all.stream().map(DeletionBeans::toCluster).toList());
+  }
+
+  private static UsingCluster toCluster(ClusterDesired cluster) {
+    Meta meta = cluster.getMeta();
+    return new UsingCluster(
+        meta.getNamespace(),
+        meta.getName(),
+        meta.getLabels(),
+        Protection.isOn(meta.getAnnotations()),
+        meta.getDeletedAt() != null,
+        Stream.of(cluster.getControlPlaneRef(), cluster.getInfrastructureRef())
+            .flatMap(Stream::ofNullable)
+            .map(named -> new UsedObject(named.getKind(), meta.getNamespace(), named.getName()))
+            .toList());
   }
 
   private static Map<String, Map<String, String>> namespaceLabels(ClusterRows.Rows rows) {
@@ -77,15 +101,15 @@ class DeletionBeans {
       ResourceStore store,
       ClusterRows rows,
       Fence fence,
-      CredentialUsers own,
+      ReferenceSearch own,
       Instance<ServiceClient> client) {
     return new DeletionGuard(
         store,
-        key -> readClusters(key, rows, fence),
-        (provider, used) ->
-            provider.equals(service.owner().id())
-                ? own.find(used)
-                : ask(client.get(), provider, used));
+        service.owner() == Owner.CLUSTER
+            ? ClusterSource.of(store)
+            : key -> readClusters(key, rows, fence),
+        (owner, used) ->
+            owner == service.owner() ? own.find(used) : ask(client.get(), owner, used));
   }
 
   @Produces
@@ -94,20 +118,16 @@ class DeletionBeans {
     return new HoldWatch(vertx, store, guard, fence, clock);
   }
 
-  /** A provider that is not part of the installation has no users. */
-  private static Uni<List<CredentialUser>> ask(ServiceClient client, String name, UsedObject used) {
-    Optional<Owner> provider = ProviderCatalog.named(name).map(ProviderDescriptor::owner);
-    if (provider.isEmpty()) {
-      return Uni.createFrom().item(List.of());
-    }
+  /** A service that is not part of the installation has no users. */
+  private static Uni<List<ObjectUser>> ask(ServiceClient client, Owner owner, UsedObject used) {
     return Uni.createFrom()
         .completionStage(
             () ->
                 client
                     .send(
-                        provider.get(),
+                        owner,
                         HttpMethod.POST,
-                        InternalCall.PATH + CredentialUser.CALL,
+                        InternalCall.PATH + ObjectUser.CALL,
                         Map.of("Content-Type", "application/json"),
                         Mapper.toBytes(Mapper.valueToTree(used)))
                     .toCompletionStage())
@@ -119,11 +139,11 @@ class DeletionBeans {
         .recoverWithItem(List.of());
   }
 
-  private static List<CredentialUser> readUsers(ServiceClient.Reply reply) {
+  private static List<ObjectUser> readUsers(ServiceClient.Reply reply) {
     if (!reply.ok()) {
       throw new ServiceClient.Failure(
-          ServiceClient.Problem.OwnerFailed, "the provider answered " + reply.code(), null);
+          ServiceClient.Problem.OwnerFailed, "the service answered " + reply.code(), null);
     }
-    return Mapper.value(reply.body(), CredentialUser.Found.class).users();
+    return Mapper.value(reply.body(), ObjectUser.Found.class).users();
   }
 }

@@ -1,7 +1,9 @@
 package io.clusterapi.http.serving;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.http.deletion.PendingDeletions;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.ApiFailure.Cause;
 import io.clusterapi.http.protocol.Bodies;
@@ -107,6 +109,7 @@ final class Metadata {
     if (metadata.get("annotations") instanceof ObjectNode annotations) {
       annotations.remove(PlannerAnnotations.ALL);
     }
+    PendingDeletions.dropNewMarks(MissingNode.getInstance(), object);
   }
 
   /** Whether resource version and UID that a change names, if any, are those of the live object. */
@@ -161,6 +164,7 @@ final class Metadata {
         keep(from.path("annotations"), sent, annotation);
       }
     }
+    PendingDeletions.dropNewMarks(live, next);
   }
 
   /** An object that is being deleted takes no new finalizers. */

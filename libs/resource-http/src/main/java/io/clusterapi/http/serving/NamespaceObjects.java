@@ -58,14 +58,7 @@ final class NamespaceObjects {
     }
     ObjectNode last = live.object().deepCopy();
     own(last, "status").put("phase", "Terminating");
-    return new StoredResource(
-        live.kind(),
-        live.uid(),
-        live.namespace(),
-        live.name(),
-        live.cluster(),
-        live.revision(),
-        last);
+    return live.with(last);
   }
 
   private static void describe(ObjectNode namespace) {

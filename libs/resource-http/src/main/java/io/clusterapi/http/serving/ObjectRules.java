@@ -46,11 +46,6 @@ public interface ObjectRules {
     return false;
   }
 
-  /** Fails with an {@code ApiFailure} when others still need an object that is to be deleted. */
-  default Uni<Void> deletable(Kind kind, ObjectNode object) {
-    return Uni.createFrom().voidItem();
-  }
-
   /**
    * Defaults and validates.
    *

@@ -1,5 +1,6 @@
 package io.clusterapi.http.serving;
 
+import io.clusterapi.http.deletion.RetainedTemplates;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.GarbageCollector;
 import io.clusterapi.loop.persistence.ResourceQuery;
@@ -41,7 +42,8 @@ final class ReadHandler {
   Uni<Answer> get(Call call) {
     return store
         .find(call.kind(), call.namespace(), call.name())
-        .map(found -> found.orElseThrow(() -> describeAbsence(call)).object())
+        .map(found -> found.filter(call::sees).orElseThrow(() -> describeAbsence(call)))
+        .map(RetainedTemplates::withoutMarks)
         .map(object -> Answer.ok(representing.one(call, object)));
   }
 

@@ -4,7 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.http.KeyedQueue;
 import io.clusterapi.http.apply.FieldOwnership;
+import io.clusterapi.http.apply.SafeguardFields;
 import io.clusterapi.http.apply.StrategicMergePatch;
+import io.clusterapi.http.deletion.Holds;
+import io.clusterapi.http.deletion.PendingDeletions;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.Bodies;
 import io.clusterapi.http.protocol.Patches;
@@ -22,6 +25,7 @@ import io.smallrye.mutiny.Uni;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -94,6 +98,9 @@ public final class WriteHandler {
           Metadata.checkPreconditions(call.kind(), live, version, uid);
           ObjectNode next = onlyOwnPart(call, live, wanted.deepCopy());
           if (!call.isReviewed()) {
+            if (uid.isEmpty() && !call.isOfService()) {
+              SafeguardFields.keepProtection(live, next);
+            }
             ownership(call)
                 .record(live, next, call.manager(), call.path().subresource(), clock.instant());
           }
@@ -154,7 +161,7 @@ public final class WriteHandler {
                 .find(call.kind(), call.namespace(), call.name())
                 .chain(
                     found -> {
-                      if (found.isEmpty()) {
+                      if (found.filter(call::sees).isEmpty()) {
                         return applyNew(call, applied, manager, uid);
                       }
                       ObjectNode live = found.get().object();
@@ -162,6 +169,9 @@ public final class WriteHandler {
                       ObjectNode merged =
                           ownership(call)
                               .apply(live, applied, manager, subresource, force, clock.instant());
+                      if (!call.isOfService()) {
+                        PendingDeletions.unmark(merged);
+                      }
                       return update(
                           call,
                           found.get(),
@@ -193,7 +203,10 @@ public final class WriteHandler {
             store
                 .find(call.kind(), call.namespace(), call.name())
                 .map(
-                    found -> found.orElseThrow(() -> ApiFailure.notFound(call.kind(), call.name())))
+                    found ->
+                        found
+                            .filter(call::sees)
+                            .orElseThrow(() -> ApiFailure.notFound(call.kind(), call.name())))
                 .chain(found -> update(call, found, change.next(found.object()), note)));
   }
 
@@ -234,6 +247,9 @@ public final class WriteHandler {
     Metadata.checkPreconditions(
         kind, live, Metadata.text(object, "resourceVersion"), Metadata.text(object, "uid"));
     ObjectNode next = onlyOwnPart(call, live, rules.toStorage(kind, object));
+    if (PendingDeletions.isAppliedByPatch(live, next)) {
+      PendingDeletions.unmark(next);
+    }
     ownership(call).record(live, next, call.manager(), call.path().subresource(), clock.instant());
     return next;
   }
@@ -283,8 +299,7 @@ public final class WriteHandler {
     if (call.isPreview()) {
       return Uni.createFrom().item(answer(call, 201, object, List.of()));
     }
-    return completed(call, object, Optional.empty())
-        .map(complete -> admit(call, complete, Optional.empty()))
+    return completeAndAdmit(call, object, Optional.empty())
         .call(admitted -> checkLevel(kind, admitted.object(), Optional.empty()))
         .chain(
             admitted ->
@@ -293,26 +308,14 @@ public final class WriteHandler {
   }
 
   private Uni<Answer> insertAdmitted(Call call, Admitted admitted, Note note) {
-    Kind kind = call.kind();
-    String name = Metadata.text(admitted.object(), "name");
-    if (call.dryRun()) {
-      return store
-          .checkWritable(call.namespace())
-          .chain(() -> store.find(kind, call.namespace(), name))
-          .map(
-              found -> {
-                if (found.isPresent()) {
-                  throw ApiFailure.alreadyExists(kind, name);
-                }
-                return answer(call, 201, asIfStored(admitted.object()), admitted.warnings());
-              });
-    }
-    return store
-        .create(kind, admitted.object(), List.of(note), call.writeIds())
-        .onFailure(ResourceStore.AlreadyExists.class)
-        .transform(
-            failure -> call.path().collection() ? ApiFailure.alreadyExists(kind, name) : failure)
-        .chain(stored -> answerInEffect(call, 201, stored, admitted));
+    Insertion insertion = new Insertion(store, call, admitted);
+    return call.dryRun()
+        ? insertion
+            .check()
+            .map(warnings -> answer(call, 201, asIfStored(admitted.object()), warnings))
+        : insertion
+            .store(note)
+            .chain(result -> answerInEffect(call, 201, result.stored(), result.warnings()));
   }
 
   private Uni<Answer> update(Call call, StoredResource found, ObjectNode next, Note note) {
@@ -324,32 +327,68 @@ public final class WriteHandler {
     if (call.isPreview()) {
       return Uni.createFrom().item(answer(call, 200, next, List.of()));
     }
+    if (!call.isOfService() && PendingDeletions.isCanceledBy(found, next)) {
+      ObjectNode kept = Holds.release(PendingDeletions.withoutDeletion(next));
+      Metadata.dropEmpty(kept);
+      // The store takes the deletion's time from the state that a write starts from.
+      return admitAndReplace(
+          call,
+          found.with(PendingDeletions.withoutDeletion(found.object())),
+          kept,
+          List.of(note, note(ApiReason.DeletionCanceled, call)));
+    }
+    return admitAndReplace(call, found, next, List.of(note));
+  }
+
+  private Uni<Admitted> completeAndAdmit(
+      Call call, ObjectNode object, Optional<ObjectNode> existing) {
+    return completed(call, object, existing).map(complete -> admit(call, complete, existing));
+  }
+
+  private Uni<Answer> admitAndReplace(
+      Call call, StoredResource found, ObjectNode next, List<Note> notes) {
+    Kind kind = call.kind();
     Optional<ObjectNode> existing = Optional.of(found.object());
-    return completed(call, next, existing)
-        .map(complete -> admit(call, complete, existing))
+    return completeAndAdmit(call, next, existing)
+        .onFailure(AdmissionRefused.class)
+        .recoverWithUni(
+            refused ->
+                ForcedReplacement.reject(
+                    call, refused, () -> completeAndAdmit(call, next, Optional.empty())))
         .call(admitted -> checkLevel(kind, admitted.object(), existing))
         .chain(
             admitted ->
                 withinQuota(
-                    call, admitted, existing, () -> replaceAdmitted(call, found, admitted, note)));
+                    call, admitted, existing, () -> replaceAdmitted(call, found, admitted, notes)));
   }
 
   private Uni<Answer> replaceAdmitted(
-      Call call, StoredResource found, Admitted admitted, Note note) {
+      Call call, StoredResource found, Admitted admitted, List<Note> reasons) {
+    List<Note> notes = new ArrayList<>(reasons);
+    List<String> removed = SafeguardFields.findRemoved(found.object(), admitted.object());
+    if (!removed.isEmpty()) {
+      notes.add(
+          Note.of(
+              ApiReason.SafeguardRemoved,
+              "%s removed %s with %s",
+              call.user(),
+              String.join(", ", removed),
+              call.manager()));
+    }
     return call.dryRun()
         ? store
             .checkWritable(call.namespace())
             .replaceWith(() -> answer(call, 200, admitted.object(), admitted.warnings()))
         : store
-            .replace(found, admitted.object(), List.of(note), call.writeIds())
-            .chain(stored -> answerInEffect(call, 200, stored, admitted));
+            .replace(found, admitted.object(), notes, call.writeIds())
+            .chain(stored -> answerInEffect(call, 200, stored, admitted.warnings()));
   }
 
   private Uni<Answer> answerInEffect(
-      Call call, int code, StoredResource stored, Admitted admitted) {
+      Call call, int code, StoredResource stored, List<String> known) {
     return rules
         .awaitEffect(stored)
-        .map(more -> Stream.concat(admitted.warnings().stream(), more.stream()).toList())
+        .map(more -> Stream.concat(known.stream(), more.stream()).toList())
         .map(warnings -> answer(call, code, stored.object(), warnings));
   }
 

@@ -5,21 +5,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.clusterapi.events.Meta;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.serving.InMemoryStore;
 import io.clusterapi.loop.persistence.StoredResource;
-import io.clusterapi.model.CredentialUser;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.UsedObject;
 import io.clusterapi.model.feature.Features;
-import io.clusterapi.model.operations.Protection;
+import io.clusterapi.model.usage.ObjectUser;
+import io.clusterapi.model.usage.UsageMarks;
+import io.clusterapi.model.usage.UsingCluster;
 import io.smallrye.mutiny.Uni;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,22 +35,21 @@ class DeletionGuardTest {
 
   private final InMemoryStore store = new InMemoryStore();
   private final List<String> asked = new ArrayList<>();
-  private final Meta.Builder shop =
-      Meta.newBuilder()
-          .setApiVersion("")
-          .setKind("Cluster")
-          .setNamespace("team")
-          .setName("shop")
-          .setUid("1")
-          .setCluster("shop")
-          .setResourceVersion(1)
-          .setCreatedAt(Instant.EPOCH);
-  private final PublishedClusters clusters =
+  private boolean shopProtected;
+  private boolean shopDeleting;
+  private final ClusterSource clusters =
       key ->
           Uni.createFrom()
               .item(
                   key.namespace().equals("team") && (key.isShared() || key.cluster().equals("shop"))
-                      ? List.of(shop.build())
+                      ? List.of(
+                          new UsingCluster(
+                              "team",
+                              "shop",
+                              Map.of("ring", "canary"),
+                              shopProtected,
+                              shopDeleting,
+                              List.of()))
                       : List.of());
   private final DeletionGuard guard = new DeletionGuard(store, clusters, this::ask);
   private boolean providersDown;
@@ -81,7 +79,16 @@ class DeletionGuardTest {
           true  | Machine                | x       | {}
           false | Machine                | x       | metadata: {ownerReferences: [{controller: true}]}
           true  | AWSMachine             | x       | metadata: {ownerReferences: [{kind: Machine}]}
-          false | MachineHealthCheck     | x       | {}
+          true  | MachineHealthCheck     | x       | {}
+          true  | KubeadmConfig          | x       | metadata: {ownerReferences: [{kind: MachinePool}]}
+          false | KubeadmConfig          | x       | metadata: {ownerReferences: [{kind: Machine}]}
+          true  | MaintenanceWindow      | x       | spec: {clusterSelector: {}}
+          false | MaintenanceWindow      | x       | spec: {clusterSelector: {matchLabels: {ring: rest}}}
+          false | MaintenanceWindow      | x       | {spec: {clusterSelector: {}}, metadata: {annotations: {operations.clusterapi.io/allow-deletion: "true"}}}
+          true  | RolloutPolicy          | x       | spec: {stages: [{clusterSelector: {matchLabels: {ring: canary}}}]}
+          true  | EtcdSnapshotSchedule   | x       | spec: {clusterSelector: {}}
+          false | HelmChartProxy         | x       | spec: {clusterSelector: {}}
+          false | HelmReleaseProxy       | x       | {}
           false | DeletionRequest        | x       | {}
           true  | Secret                 | shop-ca | {}
           true  | Secret                 | shop-sa | {}
@@ -97,7 +104,7 @@ class DeletionGuardTest {
     assertThat(isRefused(object, "eve")).isEqualTo(guarded);
     assertThat(isRefused(object, "system:capi:topology")).isFalse();
 
-    shop.setDeletedAt(Instant.EPOCH);
+    shopDeleting = true;
     assertThat(isRefused(object, "eve")).isFalse();
     assertThat(asked).isEmpty();
   }
@@ -184,7 +191,7 @@ class DeletionGuardTest {
   @ValueSource(strings = {"AzureASOManagedCluster", "AzureASOManagedControlPlane"})
   void embeddedResourcesKeepTheirSecretAndItsIdentity(String kind) throws IOException {
     StoredResource user = put(kind, "team", "shop", "spec: {resources: [{kind: ResourceGroup}]}");
-    shop.setDeletedAt(Instant.EPOCH);
+    shopDeleting = true;
     StoredResource secret =
         delete(put("Secret", "team", "aso-credential", "data: {AZURE_CLIENT_ID: YQ==}"));
     StoredResource identity = delete(put("AzureClusterIdentity", "team", "aso-credential", "{}"));
@@ -210,7 +217,8 @@ class DeletionGuardTest {
 
     protect();
     assertThat(review(secret, LATER)).isPresent();
-    shop.setAnnotations(Map.of()).setDeletedAt(Instant.EPOCH);
+    shopProtected = false;
+    shopDeleting = true;
     assertThat(review(secret, LATER)).isPresent();
     providersDown = true;
     assertThatThrownBy(() -> review(secret, LATER)).hasMessage("down");
@@ -234,16 +242,86 @@ class DeletionGuardTest {
     assertThat(find(delete(putUsedSecret()))).isEmpty();
   }
 
-  private void protect() {
-    shop.setAnnotations(Map.of(Protection.ANNOTATION, "true"));
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          MachineDeployment   | spec: {template: {spec: {infrastructureRef: {kind: AWSMachineTemplate, name: v1.2}}}}
+          MachineSet          | spec: {template: {spec: {infrastructureRef: {kind: AWSMachineTemplate, name: v1.2}}}}
+          KubeadmControlPlane | spec: {machineTemplate: {spec: {infrastructureRef: {kind: AWSMachineTemplate, name: v1.2}}}}
+          KubeadmControlPlane | {metadata: {annotations: {operations.clusterapi.io/running-template: v1.2}}, spec: {machineTemplate: {spec: {infrastructureRef: {kind: AWSMachineTemplate, name: next}}}}}
+          Machine             | metadata: {labels: {cluster.x-k8s.io/control-plane: ""}, annotations: {machine.cluster.x-k8s.io/infrastructure-template: AWSMachineTemplate.infrastructure.cluster.x-k8s.io/v1.2}}
+          """)
+  void aTemplateStaysWhileALiveClusterUsesIt(String kind, String yaml) throws IOException {
+    put(kind, "team", "x", yaml);
+    StoredResource template = put("AWSMachineTemplate", "team", "v1.2", "{}");
+    assertThat(find(delete(put("AWSMachineTemplate", "other", "v1.2", "{}")))).isEmpty();
+    assertThat(find(delete(put("KubeadmConfigTemplate", "team", "v1.2", "{}")))).isEmpty();
+    assertThat(isRefused(template, "eve")).isFalse();
+    protect();
+    assertThat(isRefused(template, "eve")).as("by force").isTrue();
+
+    assertThat(review(delete(template), LATER)).contains(kind + " team/x");
+    shopDeleting = true;
+    assertThat(review(template, LATER)).isEmpty();
   }
 
-  private Uni<List<CredentialUser>> ask(String provider, UsedObject used) {
-    asked.add(provider);
+  @Test
+  void aTemplateStaysUntilEveryServiceHasAnswered() throws IOException {
+    providersDown = true;
+    StoredResource template = delete(put("AWSMachineTemplate", "team", "t", "{}"));
+    assertThatThrownBy(() -> review(template, LATER)).hasMessage("down");
+    providersDown = false;
+    assertThat(review(template, LATER)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"team, true", "other, false"})
+  void aClusterUsesAClassAndItsTemplatesOnlyWithConsent(String allowed, boolean used)
+      throws IOException {
+    StoredResource clusterClass =
+        put(
+            "ClusterClass",
+            "classes",
+            "aws",
+            """
+            metadata: {annotations: {topology.cluster.x-k8s.io/allowed-namespaces: %s}}
+            spec: {infrastructure: {templateRef: {kind: AWSClusterTemplate, name: t}}}
+            """
+                .formatted(allowed));
+    for (int i = 0; i < 201; i++) {
+      put(
+          "Cluster",
+          "team",
+          "c" + i,
+          "spec: {topology: {classRef: {name: aws, namespace: classes}}}");
+    }
+
+    assertThat(isRefused(clusterClass, "eve")).isEqualTo(used);
+    assertThat(usedBy(delete(put("AWSClusterTemplate", "classes", "t", "{}"))))
+        .isEqualTo(used ? "201 clusters" : "");
+  }
+
+  @Test
+  void aProtectedClusterKeepsTheStoreOfItsSchedule() throws IOException {
+    put("EtcdSnapshotSchedule", "team", "hourly", "spec: {clusterSelector: {}, storeName: s3}");
+    protect();
+
+    assertThat(isRefused(put("SnapshotStore", "team", "s3", "{}"), "eve")).isTrue();
+    assertThat(isRefused(put("SnapshotStore", "team", "old", "{}"), "eve")).isFalse();
+  }
+
+  private void protect() {
+    shopProtected = true;
+  }
+
+  private Uni<List<ObjectUser>> ask(Owner service, UsedObject used) {
+    asked.add(service.id());
     return providersDown
         ? Uni.createFrom().failure(new IllegalStateException("down"))
-        : new CredentialUsers(
-                Owner.provider(provider),
+        : new ReferenceSearch(
+                service,
                 key -> Optional.empty(),
                 store,
                 clusters,
@@ -268,7 +346,7 @@ class DeletionGuardTest {
 
   private boolean isRefused(StoredResource object, String user) {
     return guard
-        .checkUnprotected(object, user)
+        .prepare(object, user, true)
         .replaceWith(false)
         .onFailure(ApiFailure.class)
         .recoverWithItem(true)
@@ -277,7 +355,15 @@ class DeletionGuardTest {
   }
 
   private StoredResource delete(StoredResource object) {
-    return guard.hold(object).chain(last -> store.delete(last, List.of())).await().indefinitely();
+    return guard
+        .prepare(object, "eve", false)
+        .chain(
+            last ->
+                RetainedTemplates.isRetained(last)
+                    ? store.replace(object, last.object(), List.of())
+                    : store.delete(last, List.of()))
+        .await()
+        .indefinitely();
   }
 
   /** The users after a review; empty when the object is gone. */
@@ -291,6 +377,6 @@ class DeletionGuardTest {
   }
 
   private static String usedBy(StoredResource object) {
-    return object.object().at("/metadata/annotations").path(Holds.USED_BY).asText();
+    return object.object().at("/metadata/annotations").path(UsageMarks.USED_BY).asText();
   }
 }

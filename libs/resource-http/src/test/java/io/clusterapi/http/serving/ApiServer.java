@@ -1,10 +1,15 @@
 package io.clusterapi.http.serving;
 
 import io.clusterapi.http.InternalToken;
+import io.clusterapi.http.deletion.ClusterSource;
 import io.clusterapi.http.deletion.DeletionGuard;
-import io.clusterapi.model.CredentialUser;
+import io.clusterapi.http.deletion.ReferenceSearch;
 import io.clusterapi.model.Kind;
+import io.clusterapi.model.Owner;
+import io.clusterapi.model.ProviderCatalog;
+import io.clusterapi.model.UsedObject;
 import io.clusterapi.model.feature.Features;
+import io.clusterapi.model.usage.ObjectUser;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -12,6 +17,8 @@ import io.vertx.core.http.HttpServer;
 import java.time.Clock;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** The API of a service over an in-memory store, on a free loopback port. */
 public final class ApiServer implements AutoCloseable {
@@ -21,7 +28,7 @@ public final class ApiServer implements AutoCloseable {
   private final HttpServer server;
   private final ResourceApi api;
   private final InMemoryStore store = new InMemoryStore();
-  private volatile List<CredentialUser> credentialUsers = List.of();
+  private volatile List<ObjectUser> credentialUsers = List.of();
 
   static {
     // Mutiny's context propagation must be set up by one thread; two event loops would race for it.
@@ -48,10 +55,7 @@ public final class ApiServer implements AutoCloseable {
             "test-svc",
             kinds,
             rules,
-            new DeletionGuard(
-                store,
-                key -> Uni.createFrom().item(List.of()),
-                (provider, used) -> Uni.createFrom().item(credentialUsers)),
+            new DeletionGuard(store, ClusterSource.of(store), this::findUsers),
             InternalToken.of(TOKEN),
             2 * 1024 * 1024,
             Clock.systemUTC());
@@ -70,12 +74,24 @@ public final class ApiServer implements AutoCloseable {
             .join();
   }
 
+  private Uni<List<ObjectUser>> findUsers(Owner service, UsedObject used) {
+    return credentialUsers.isEmpty() || ProviderCatalog.of(service).isEmpty()
+        ? new ReferenceSearch(
+                service,
+                key -> Optional.empty(),
+                store,
+                ClusterSource.of(store),
+                () -> Uni.createFrom().item(Map.of()))
+            .find(used)
+        : Uni.createFrom().item(credentialUsers);
+  }
+
   public void add(ExtraResource extra) {
     api.add(extra);
   }
 
   /** From here on, each identity and each Secret with credentials has this user. */
-  public void useCredentials(CredentialUser user) {
+  public void useCredentials(ObjectUser user) {
     store.setFeatureLevel(Features.HELD_CREDENTIALS.level());
     credentialUsers = List.of(user);
   }

@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.embedded.test.DescribedAnswers;
-import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.Discovery;
 import io.clusterapi.http.protocol.OpenApi;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
-import io.smallrye.mutiny.Uni;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -45,7 +43,7 @@ abstract class OnApiServer {
       new DescribedAnswers(
           new OpenApi(Kinds.all(), new Discovery(Kinds.all()).addEvents(), path -> true).whole());
 
-  final ApiServer server = new ApiServer(Kinds.all(), new KeepingRules());
+  final ApiServer server = new ApiServer(Kinds.all());
   final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
   /** False after {@link #store}, whose objects fit no schema. */
@@ -58,16 +56,6 @@ abstract class OnApiServer {
         node = node.path(step);
       }
       return node.asText();
-    }
-  }
-
-  /** Refuses to delete an object with the name {@code needed}. */
-  private static final class KeepingRules extends ModelRules {
-    @Override
-    public Uni<Void> deletable(Kind kind, ObjectNode object) {
-      return Metadata.text(object, "name").equals("needed")
-          ? Uni.createFrom().failure(ApiFailure.forbidden("", kind.plural(), "needed", "in use"))
-          : Uni.createFrom().voidItem();
     }
   }
 

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterapi.loop.persistence.Propagation;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
+import io.clusterapi.model.operations.Protection;
+import io.clusterapi.model.usage.Need;
+import io.clusterapi.model.usage.ObjectUser;
+import io.clusterapi.model.usage.UsageMarks;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -87,14 +91,114 @@ class ResourceDeletionTest extends OnApiServer {
 
   @Test
   void aDryRunRefusesTheDeletionThatTheRealCallRefuses() {
-    send("POST", CONFIG_MAPS, configMap("needed", "1"));
-    send("POST", CONFIG_MAPS, configMap("free", "1"));
+    Kind kind = Kinds.findByArgument("Cluster").orElseThrow();
+    String all = store(kind, "{\"name\":\"free\",\"namespace\":\"default\"}");
+    store(
+        kind,
+        "{\"name\":\"needed\",\"namespace\":\"default\",\"annotations\":{\"%s\":\"true\"}}"
+            .formatted(Protection.ANNOTATION));
 
-    for (String path : List.of(CONFIG_MAPS + "/needed", CONFIG_MAPS)) {
+    for (String path : List.of(all + "/needed", all)) {
       assertThat(send("DELETE", path + "?dryRun=All", null).code()).as(path).isEqualTo(403);
     }
-    assertThat(send("DELETE", CONFIG_MAPS + "/free?dryRun=All", null).code()).isEqualTo(200);
+    assertThat(send("DELETE", all + "/free?dryRun=All", null).code()).isEqualTo(200);
     assertThat(server.store().propagations()).isEmpty();
-    assertThat(send("DELETE", CONFIG_MAPS + "/needed", null).code()).isEqualTo(403);
+    assertThat(send("DELETE", all + "/needed", null).code()).isEqualTo(403);
+  }
+
+  @Test
+  void aTemplateInUseIsGoneForClientsAndCanBeCreatedAgain() throws Exception {
+    String all =
+        "/apis/infrastructure.cluster.x-k8s.io/v1beta2/namespaces/default/awsmachinetemplates";
+    String retained = all + "?labelSelector=" + UsageMarks.RETAINED;
+    String manifest =
+        """
+        {"apiVersion":"infrastructure.cluster.x-k8s.io/v1beta2","kind":"AWSMachineTemplate",
+         "metadata":{"name":"t"},"spec":{"template":{"spec":{"instanceType":"t3.large"}}}}""";
+    send("POST", DEPLOYMENTS, DEPLOYMENT);
+    String version = send("POST", all, manifest).text("metadata", "resourceVersion");
+    assertThat(send("POST", all, manifest).code()).isEqualTo(409);
+
+    try (var events = watch(all + "?watch=true&resourceVersion=" + version)) {
+      assertThat(warnings(send("DELETE", all + "/t?dryRun=All", null)))
+          .contains("MachineDeployment default/md");
+      assertThat(send("DELETE", all + "/t", null).text("status")).isEqualTo("Success");
+      assertThat(events.readLine()).contains("DELETED");
+      assertThat(
+              List.of(
+                  send("GET", all + "/t", null),
+                  send("DELETE", all + "/t", null),
+                  merge(all + "/t", "{}")))
+          .extracting(Reply::code)
+          .containsOnly(404);
+      assertThat(send("GET", all, null).body().path("items")).isEmpty();
+      assertThat(send("GET", retained, null).body().path("items")).hasSize(1);
+      assertThat(
+              send("GET", all + "/t", null, "X-Remote-User", "system:capi:topology")
+                  .body()
+                  .toString())
+          .contains("t3.large")
+          .doesNotContain(UsageMarks.RETAINED, UsageMarks.USED_BY);
+
+      assertThat(send("POST", all + "?dryRun=All", manifest).code()).isEqualTo(201);
+      assertThat(warnings(send("POST", all, manifest.replace("t3.", "m5."))))
+          .contains("existing Machines keep the old spec");
+      assertThat(events.readLine()).contains("ADDED", "m5.large");
+    }
+
+    send("DELETE", all + "/t", null);
+    assertThat(send("DELETE", all + "/t?gracePeriodSeconds=0", null).code()).isEqualTo(200);
+    assertThat(send("GET", retained, null).body().path("items")).isEmpty();
+  }
+
+  @Test
+  void applyingHeldCredentialsAgainCancelsTheirDeletion() {
+    server.useCredentials(
+        new ObjectUser(
+            "", "AzureCluster", "default", "shop", "shop", Need.CREDENTIALS, true, true));
+    String path = "/api/v1/namespaces/default/secrets/login";
+    String manifest =
+        """
+        {"apiVersion":"v1","kind":"Secret","data":{"clientSecret":"YQ=="},
+         "metadata":{"annotations":{"kubectl.kubernetes.io/last-applied-configuration":"{}"}}}""";
+    apply(path + "?fieldManager=git", manifest);
+
+    for (Runnable cancel :
+        List.<Runnable>of(
+            () -> apply(path + "?fieldManager=git&force=true", manifest),
+            () -> merge(path, manifest),
+            () -> merge(path, usedBy("null")))) {
+      send("DELETE", path, null);
+      apply(path + "?fieldManager=git&force=true&dryRun=All", manifest);
+      assertThat(
+              merge(path, "{\"metadata\":{\"labels\":{\"a\":\"b\"}}}")
+                  .text("metadata", "deletionTimestamp"))
+          .isNotEmpty();
+      cancel.run();
+      assertThat(send("GET", path, null).body().toString())
+          .contains("clientSecret")
+          .doesNotContain("deletionTimestamp", UsageMarks.USED_BY);
+    }
+  }
+
+  @Test
+  void noOtherDeletionCanBeCanceled() {
+    String path = DEPLOYMENTS + "/md";
+    send("POST", DEPLOYMENTS, DEPLOYMENT);
+    merge(path, "{\"metadata\":{\"finalizers\":[\"example.com/wait\"]}}");
+    send("DELETE", path, null);
+
+    merge(path, usedBy("\"copied\""));
+    merge(path, usedBy("null"));
+    assertThat(apply(path + "?fieldManager=git", DEPLOYMENT).text("metadata", "deletionTimestamp"))
+        .isNotEmpty();
+  }
+
+  private static String usedBy(String value) {
+    return "{\"metadata\":{\"annotations\":{\"%s\":%s}}}".formatted(UsageMarks.USED_BY, value);
+  }
+
+  private static String warnings(Reply reply) {
+    return reply.response().headers().allValues("Warning").toString();
   }
 }

@@ -9,7 +9,7 @@ import java.util.Map;
 public final class Protection {
   public static final String ANNOTATION = Groups.OPERATIONS + "/deletion-protection";
 
-  /** Lets one group of workers, or one machine, of a protected Cluster be deleted. */
+  /** Lets one object that a protected Cluster uses be deleted, unless it holds its data or keys. */
   public static final String ALLOW_DELETION = Groups.OPERATIONS + "/allow-deletion";
 
   /** The Secrets {@code CLUSTER-SUFFIX} that nothing can make again for a running cluster. */

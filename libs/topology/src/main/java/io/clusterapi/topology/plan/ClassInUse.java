@@ -2,12 +2,13 @@ package io.clusterapi.topology.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.UsedObject;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClassSpec;
+import io.clusterapi.model.usage.ObjectReferences;
 import io.clusterapi.topology.patch.ClassPatches;
 import io.clusterapi.topology.patch.TemplateUse;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -27,11 +28,12 @@ public final class ClassInUse {
 
   /** Whether a stored Cluster uses this class. */
   public static boolean refersTo(JsonNode cluster, JsonNode clusterClass) {
-    JsonNode reference = cluster.at("/spec/topology/classRef");
-    String namespace =
-        reference.path("namespace").asText(cluster.at("/metadata/namespace").asText());
-    return reference.path("name").equals(clusterClass.at("/metadata/name"))
-        && namespace.equals(clusterClass.at("/metadata/namespace").asText())
+    UsedObject used =
+        new UsedObject(
+            "ClusterClass",
+            clusterClass.at("/metadata/namespace").asText(),
+            clusterClass.at("/metadata/name").asText());
+    return ObjectReferences.ofCluster(cluster).contains(used)
         && isOpenTo(
             Mapper.value(clusterClass.path("metadata"), ObjectMeta.class),
             cluster.at("/metadata/namespace").asText());
@@ -46,9 +48,7 @@ public final class ClassInUse {
     String allowed =
         annotations == null ? "" : annotations.getOrDefault(TopologyLabels.ALLOWED_NAMESPACES, "");
     return namespace.equals(clusterClass.getNamespace())
-        || Arrays.stream(allowed.split(",", -1))
-            .map(String::strip)
-            .anyMatch(entry -> entry.equals("*") || entry.equals(namespace));
+        || ObjectReferences.listsNamespace(allowed, namespace);
   }
 
   /** The message for a missing class. It does not reveal the contents of another namespace. */

@@ -3,6 +3,7 @@ package io.clusterapi.topology.plan;
 import io.clusterapi.model.ForeignKinds;
 import io.clusterapi.model.UsedSecrets;
 import io.clusterapi.model.core.WorkerKind;
+import io.clusterapi.model.usage.ObjectReferences;
 
 /** Labels and annotations of clusters made from a ClusterClass. */
 public final class TopologyLabels {
@@ -30,7 +31,7 @@ public final class TopologyLabels {
   public static final String REVISION = GROUP + "revision";
 
   /** On a ClusterClass: other namespaces that may use it, separated by commas, or {@code *}. */
-  public static final String ALLOWED_NAMESPACES = GROUP + "allowed-namespaces";
+  public static final String ALLOWED_NAMESPACES = ObjectReferences.CLASS_NAMESPACES;
 
   /** The field manager of the fields that a topology decides. Upstream uses the same name. */
   public static final String MANAGER = "capi-topology";

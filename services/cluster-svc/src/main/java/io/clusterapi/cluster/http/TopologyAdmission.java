@@ -211,35 +211,6 @@ class TopologyAdmission extends ModelRules {
         .replaceWith(clusterClass);
   }
 
-  @Override
-  public Uni<Void> deletable(Kind kind, ObjectNode object) {
-    if (!kind.equals(CLASS)) {
-      return Uni.createFrom().voidItem();
-    }
-    return listUsers(object)
-        .invoke(
-            clusters -> {
-              if (!clusters.isEmpty()) {
-                List<String> names =
-                    clusters.stream()
-                        .map(
-                            cluster ->
-                                cluster.getMetadata().getNamespace()
-                                    + "/"
-                                    + cluster.getMetadata().getName())
-                        .toList();
-                throw ApiFailure.forbidden(
-                    CLASS.group(),
-                    CLASS.plural(),
-                    object.path("metadata").path("name").asText(),
-                    "Clusters are made from it: "
-                        + String.join(", ", names.subList(0, Math.min(3, names.size())))
-                        + (names.size() > 3 ? ", ... (" + (names.size() - 3) + " more)" : ""));
-              }
-            })
-        .replaceWithVoid();
-  }
-
   /** The Clusters of a class, except Clusters that are being deleted: a deletion needs no class. */
   private Uni<List<Cluster>> listUsers(ObjectNode clusterClass) {
     return store

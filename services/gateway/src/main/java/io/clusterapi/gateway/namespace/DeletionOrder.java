@@ -3,6 +3,7 @@ package io.clusterapi.gateway.namespace;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.operations.SnapshotStore;
+import io.clusterapi.model.usage.Usage;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
@@ -23,8 +24,8 @@ final class DeletionOrder {
         kind ->
             kind.ofKubernetes()
                 || kind.type() == SnapshotStore.class
-                || kind.kind().endsWith("Template")
-                || kind.kind().endsWith("Identity");
+                || Usage.isTemplate(kind)
+                || Usage.isIdentity(kind);
     List<Kind> all = kinds.stream().filter(Kind::namespaced).toList();
     return List.of(
         all.stream().filter(cluster).toList(),

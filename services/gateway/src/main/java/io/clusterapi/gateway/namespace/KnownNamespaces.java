@@ -12,6 +12,7 @@ import io.clusterapi.gateway.routing.OwnerConnections;
 import io.clusterapi.gateway.routing.OwnerWatch;
 import io.clusterapi.gateway.routing.Owners;
 import io.clusterapi.gateway.write.Writes;
+import io.clusterapi.http.deletion.DeletionGuard;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
@@ -41,7 +42,7 @@ public class KnownNamespaces implements Namespaces {
   public static final Kind KIND = Kinds.of(Namespace.class);
 
   /** The user as whom the gateway creates and empties namespaces. */
-  public static final User SELF = new User("system:capi:namespaces", "", List.of());
+  public static final User SELF = new User(DeletionGuard.NAMESPACES, "", List.of());
 
   /** As long as Kubernetes waits. */
   private static final Duration GRACE = Duration.ofSeconds(5);

@@ -259,7 +259,9 @@ final class NamespaceDeletion {
 
   private static void removeIfDeleted(Buffer line, Set<String> held) {
     JsonNode event = Answer.parse(200, line.getBytes(), List.of()).body();
-    if (event.path("type").asText().equals("DELETED")) {
+    // The next pass deletes an object again whose deletion an apply has canceled.
+    if (event.path("type").asText().equals("DELETED")
+        || !event.at("/object/metadata").has("deletionTimestamp")) {
       held.remove(event.at("/object/metadata/name").asText());
     }
   }

@@ -7,12 +7,13 @@ import io.clusterapi.gateway.api.ApiCall;
 import io.clusterapi.gateway.api.ApiPaths;
 import io.clusterapi.gateway.api.UserReview;
 import io.clusterapi.gateway.api.WriteReview;
-import io.clusterapi.model.CredentialUser;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.UsedObject;
+import io.clusterapi.model.usage.ObjectUser;
+import io.clusterapi.model.usage.Usage;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +26,7 @@ import java.util.function.Predicate;
  * Tells a user who deletes a cluster-scoped identity which clusters use it. The identity itself
  * only counts them, since its provider does not know who may read them.
  *
- * @param providers makes the call {@link CredentialUser#CALL}
+ * @param providers makes the call {@link ObjectUser#CALL}
  */
 public record IdentityUsers(
     Authorization authorization, BiFunction<Owner, ObjectNode, Future<ObjectNode>> providers)
@@ -43,7 +44,7 @@ public record IdentityUsers(
     return write.method().equals("DELETE")
         && !write.path().collection()
         && !write.kind().namespaced()
-        && CredentialUser.isIdentity(write.kind());
+        && Usage.isIdentity(write.kind());
   }
 
   /** It only adds a warning, and never fails the deletion. */
@@ -52,19 +53,18 @@ public record IdentityUsers(
     Kind kind = change.call().kind();
     return providers
         .apply(kind.owner(), Mapper.valueToTree(new UsedObject(kind.kind(), "", change.name())))
-        .compose(answer -> warn(change, Mapper.value(answer, CredentialUser.Found.class).users()))
+        .compose(answer -> warn(change, Mapper.value(answer, ObjectUser.Found.class).users()))
         .otherwiseEmpty();
   }
 
-  private Future<Void> warn(Change change, List<CredentialUser> users) {
-    Map<CredentialUser, Future<Boolean>> checks = new HashMap<>();
+  private Future<Void> warn(Change change, List<ObjectUser> users) {
+    Map<ObjectUser, Future<Boolean>> checks = new HashMap<>();
     users.stream()
         .limit(MOST_CHECKS)
         .forEach(
             user ->
                 checks.put(user, authorization.allows(change.call().user(), rightToRead(user))));
-    Predicate<CredentialUser> visible =
-        user -> checks.containsKey(user) && checks.get(user).result();
+    Predicate<ObjectUser> visible = user -> checks.containsKey(user) && checks.get(user).result();
     return Future.all(List.copyOf(checks.values()))
         .map(
             all -> {
@@ -76,13 +76,13 @@ public record IdentityUsers(
                             .formatted(
                                 change.call().kind().kind(),
                                 change.name(),
-                                CredentialUser.describe(users, visible)));
+                                ObjectUser.describe(users, visible)));
               }
               return null;
             });
   }
 
-  private static Right rightToRead(CredentialUser user) {
+  private static Right rightToRead(ObjectUser user) {
     Kind kind = Kinds.find(user.group(), user.kind()).orElseThrow();
     return Right.of("GET", ApiPaths.of(kind, user.namespace(), user.name()), Map.of());
   }

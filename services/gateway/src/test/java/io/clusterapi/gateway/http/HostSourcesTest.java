@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.gateway.api.Answer;
-import io.clusterapi.model.CredentialUser;
 import io.clusterapi.model.Owner;
+import io.clusterapi.model.usage.Need;
+import io.clusterapi.model.usage.ObjectUser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -369,7 +370,9 @@ class HostSourcesTest {
   void theCopyOfCredentialsInUseOutlivesItsOriginalAndYieldsToANewOne() {
     gateway
         .service(Owner.CONTROLPLANE)
-        .useCredentials(new CredentialUser("", "AzureCluster", "team", "shop", "shop", true));
+        .useCredentials(
+            new ObjectUser(
+                "", "AzureCluster", "team", "shop", "shop", Need.CREDENTIALS, false, true));
     host.send("POST", SECRETS, secret("azure", "one").replace("key", "clientSecret"));
     client.post(SETS, set("azure"));
     await().until(() -> stored("azure").has("data"));

@@ -8,11 +8,12 @@ import io.clusterapi.gateway.access.User;
 import io.clusterapi.gateway.api.ApiCall;
 import io.clusterapi.gateway.api.ApiPaths;
 import io.clusterapi.gateway.api.WriteReview;
-import io.clusterapi.model.CredentialUser;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.usage.Need;
+import io.clusterapi.model.usage.ObjectUser;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,12 +46,19 @@ class IdentityUsersTest {
         Files.writeString(
             folder.resolve("roles.yaml"),
             "grants: [{groups: [team-b], namespaces: [b], role: view}]");
-    List<CredentialUser> users =
+    List<ObjectUser> users =
         Stream.of("a", "b")
             .map(
                 namespace ->
-                    new CredentialUser(
-                        Groups.INFRASTRUCTURE, "AWSCluster", namespace, "shop", "shop", false))
+                    new ObjectUser(
+                        Groups.INFRASTRUCTURE,
+                        "AWSCluster",
+                        namespace,
+                        "shop",
+                        "shop",
+                        Need.CREDENTIALS,
+                        false,
+                        false))
             .toList();
     Kind kind = Kinds.find(Groups.INFRASTRUCTURE, "AWSClusterRoleIdentity").orElseThrow();
     ApiCall call =
@@ -60,7 +68,7 @@ class IdentityUsersTest {
     new IdentityUsers(
             new Authorization(Roles.read(Optional.of(roles.toString())), Optional.empty()),
             (owner, request) ->
-                Future.succeededFuture(Mapper.valueToTree(new CredentialUser.Found(users))))
+                Future.succeededFuture(Mapper.valueToTree(new ObjectUser.Found(users))))
         .validate(
             new WriteReview.Change(
                 call,

@@ -1,0 +1,47 @@
+package io.clusterapi.http.serving;
+
+import io.clusterapi.http.protocol.ApiFailure;
+import io.clusterapi.model.admission.AdmissionRefused;
+import io.clusterapi.model.operations.Protection;
+import io.clusterapi.model.usage.Usage;
+import io.smallrye.mutiny.Uni;
+import java.util.function.Supplier;
+
+/**
+ * With {@code force}, Flux deletes an object if its dry run gets 422, or a message with "is
+ * immutable" or "immutable field". That deletion looks like any other, so only the answer to the
+ * dry run can prevent it.
+ */
+final class ForcedReplacement {
+  private static final String FLUX = "kustomize-controller";
+
+  private ForcedReplacement() {}
+
+  /**
+   * Fails with the rejection, as 400 if the deletion would destroy a cluster, or if the object
+   * could not be created again.
+   *
+   * @param admitAsNew checks the edited object as if none were stored
+   */
+  static <T> Uni<T> reject(Call call, AdmissionRefused refused, Supplier<Uni<T>> admitAsNew) {
+    if (!call.dryRun()
+        || !call.manager().equals(FLUX)
+        || refused.reason() != AdmissionRefused.Reason.INVALID) {
+      return Uni.createFrom().failure(refused);
+    }
+    ApiFailure plain =
+        ApiFailure.badRequest(
+            refused
+                .answer()
+                .replaceAll("is\\simmutable", "cannot be changed")
+                .replaceAll("immutable\\sfield", "unchangeable field"));
+    if (Usage.isFoundation(call.kind()) || Protection.appliesTo(call.kind().kind())) {
+      return Uni.createFrom().failure(plain);
+    }
+    return admitAsNew
+        .get()
+        .onItemOrFailure()
+        .transformToUni(
+            (admitted, failure) -> Uni.createFrom().failure(failure == null ? refused : plain));
+  }
+}
