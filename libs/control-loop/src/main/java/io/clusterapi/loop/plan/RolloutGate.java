@@ -16,7 +16,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Asks the {@link Arbiter} whether an owner of Machines may replace them, and writes its {@link
@@ -309,24 +308,9 @@ public final class RolloutGate {
     RolloutAnnotations.write(owner, RolloutAnnotations.REPORT, report);
   }
 
-  /**
-   * The owner's condition RollingOut, which also asks for the templates that a GitOps tool may
-   * prune.
-   *
-   * @param former kind and name of the templates that new Machines get during a hold, and that the
-   *     spec no longer names
-   */
-  public Condition show(Condition rollingOut, Stream<String> former) {
-    Condition shown = isStopped() ? showStop(rollingOut) : rollingOut;
-    List<String> names = isHeld() && isStopped() ? former.distinct().toList() : List.of();
-    if (!names.isEmpty()) {
-      shown.setMessage(
-          shown.getMessage()
-              + "\nScaling and repair still need "
-              + String.join(", ", names)
-              + ": keep it, or apply it again");
-    }
-    return shown;
+  /** The owner's condition RollingOut. */
+  public Condition show(Condition rollingOut) {
+    return isStopped() ? showStop(rollingOut) : rollingOut;
   }
 
   private Condition showStop(Condition rollingOut) {

@@ -26,6 +26,7 @@ import io.clusterapi.machine.planning.deployment.InPlaceRollout;
 import io.clusterapi.machine.planning.health.NodeInspection;
 import io.clusterapi.machine.planning.machine.MachineConditions;
 import io.clusterapi.machine.planning.machine.NodeDrain;
+import io.clusterapi.machine.planning.set.TemplateCheck;
 import io.clusterapi.machine.planning.state.Objects;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.conditions.Conditions;
@@ -67,6 +68,7 @@ public final class World {
   private final List<Runnable> owed = new ArrayList<>();
 
   private final List<Runnable> looks = new ArrayList<>();
+  private final List<String> templateChecks = new ArrayList<>();
 
   /** What happened since the last turn. */
   private final List<Object> changes = new ArrayList<>();
@@ -217,6 +219,12 @@ public final class World {
     looks.clear();
   }
 
+  /** The open checks find their templates, and nobody else answers. */
+  public void findTemplates() {
+    templateChecks.stream().filter(this::isBegun).forEach(check -> succeed(check, "{}"));
+    templateChecks.clear();
+  }
+
   /** Turns and answers until all is quiet. */
   public void settle() {
     settle(new Random(1), () -> {});
@@ -325,6 +333,9 @@ public final class World {
     story.add("begin " + operation.substring(operation.indexOf('/') + 1));
     if (stalled.stream().anyMatch(type -> operation.contains("/" + type))) {
       return;
+    }
+    if (operation.contains("/" + TemplateCheck.OPERATION + "/")) {
+      templateChecks.add(operation);
     }
     if (operation.contains("/" + NodeInspection.OPERATION + "/")) {
       Runnable look =

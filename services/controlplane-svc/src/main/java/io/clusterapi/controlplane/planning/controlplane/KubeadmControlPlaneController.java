@@ -9,6 +9,7 @@ import io.clusterapi.controlplane.planning.cluster.KnownCluster;
 import io.clusterapi.controlplane.planning.cluster.Labels;
 import io.clusterapi.controlplane.planning.cluster.Metadata;
 import io.clusterapi.controlplane.planning.machines.CertificateExpiry;
+import io.clusterapi.controlplane.planning.machines.ControlPlaneHold;
 import io.clusterapi.controlplane.planning.machines.ControlPlaneScope;
 import io.clusterapi.controlplane.planning.machines.MachineRequests;
 import io.clusterapi.controlplane.planning.machines.UpToDate;
@@ -123,6 +124,7 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
     scope.remember(
         scope.memory().keepingMachines(uids).withRunning(scope.replacementGate().running()));
     scope.gate().writeReport(controlPlane);
+    ControlPlaneHold.nameRunningTemplate(scope);
     scope
         .replacementGate()
         .facts(Rebuild.findUndoVersion(scope).orElse(null))

@@ -12,11 +12,11 @@ import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.rollout.ReplacingFields;
 import io.clusterapi.model.rollout.RolloutReport;
+import io.clusterapi.model.usage.UsageMarks;
 import io.clusterapi.planning.Note;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Reports a control plane to the gate of its policy and windows, and shows the gate's hold. */
 public final class ControlPlaneHold {
@@ -96,6 +96,13 @@ public final class ControlPlaneHold {
     return times.isEmpty() ? null : String.join(",", times);
   }
 
+  /** Keeps the template of the running spec in use, also while a restore leaves no Machine. */
+  public static void nameRunningTemplate(ControlPlaneScope scope) {
+    String running = scope.replacementGate().running().template();
+    boolean declared = RunningSpec.asDeclared(scope.object()).template().equals(running);
+    Metadata.setAnnotation(scope.object(), UsageMarks.RUNNING_TEMPLATE, declared ? null : running);
+  }
+
   private static boolean isAvailable(ControlPlaneMachine machine) {
     return Conditions.isTrue(MachineHealth.conditions(machine), "Available");
   }
@@ -114,14 +121,7 @@ public final class ControlPlaneHold {
             .map(ControlPlaneMachine::name)
             .toList();
     if (expiring.isEmpty()) {
-      String declared = scope.object().getSpec().machineTemplate.spec.infrastructureRef.name;
-      return scope
-          .gate()
-          .show(
-              rollingOut,
-              Stream.of(scope.permitted().getSpec().machineTemplate.spec.infrastructureRef)
-                  .filter(template -> !template.name.equals(declared))
-                  .map(template -> template.kind + " " + template.name));
+      return scope.gate().show(rollingOut);
     }
     String message = OVERRIDE + String.join(", ", expiring);
     if (!Conditions.message(scope.object().getStatus().conditions, "RollingOut")

@@ -11,6 +11,7 @@ import io.clusterapi.events.DeletionStage;
 import io.clusterapi.events.WorkersObserved;
 import io.clusterapi.loop.plan.Operation;
 import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.usage.UsageMarks;
 import io.clusterapi.planning.Note;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.ArrayList;
@@ -35,6 +36,7 @@ public final class ControlPlaneRemoval {
     if (waiting.isPresent()) {
       return deleting(ControlPlaneReason.WaitingForWorkersDeletion, waiting.get());
     }
+    Metadata.setAnnotation(scope.object(), UsageMarks.USED_BY, null);
     List<String> remaining = new ArrayList<>();
     Note because =
         new Note(ControlPlaneReason.ClusterDeleting, "the control plane is being deleted");

@@ -6,6 +6,7 @@ import io.clusterapi.loop.testing.Permits;
 import io.clusterapi.model.controlplane.KubeadmControlPlaneSpec;
 import io.clusterapi.model.rollout.ClusterRollout;
 import io.clusterapi.model.rollout.RolloutReport.State;
+import io.clusterapi.model.usage.UsageMarks;
 import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -48,9 +49,9 @@ class ControlPlaneHoldTest extends HoldFixture {
   void itBeginsOnlyInsideAWindowAndThenFinishes() {
     tell(Permits.closed(cluster.controlPlane()));
     assertThat(cluster.machines).containsOnlyKeys(first);
-    assertThat(rollingOut().getMessage())
-        .startsWith("Change x7 waits for Sunday")
-        .contains("still need AWSMachineTemplate cp:");
+    assertThat(rollingOut().getMessage()).startsWith("Change x7 waits for Sunday");
+    assertThat(cluster.controlPlane().getMetadata().getAnnotations())
+        .containsEntry(UsageMarks.RUNNING_TEMPLATE, "cp");
     begin();
     cluster.stuck = false;
     tell(Permits.closed(cluster.controlPlane()));

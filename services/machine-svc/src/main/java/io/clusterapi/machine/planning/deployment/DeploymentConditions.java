@@ -18,6 +18,7 @@ import io.clusterapi.model.core.MachineSet;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /** Writes the status of a MachineDeployment. */
 final class DeploymentConditions {
@@ -32,6 +33,7 @@ final class DeploymentConditions {
       List<MachineSet> sets,
       Machines machines,
       RolloutGate gate,
+      Optional<String> missingTemplate,
       Instant now) {
     MachineDeploymentStatus status = deployment.getStatus();
 
@@ -59,12 +61,10 @@ final class DeploymentConditions {
     setCondition(deployment, now, available(deployment, all, desired));
     status.conditions =
         Fault.set(status.conditions, MachineFaults.among(machines), status.observedGeneration, now);
-    setCondition(
-        deployment,
-        now,
-        gate.show(
-            RollingOut.ofMachines(machines.sources()),
-            DeploymentHold.formerTemplates(deployment, sets)));
+    Condition rollingOut = gate.show(RollingOut.ofMachines(machines.sources()));
+    missingTemplate.ifPresent(
+        problem -> rollingOut.setMessage((problem + "\n" + rollingOut.getMessage()).strip()));
+    setCondition(deployment, now, rollingOut);
     SetConditions.scaling(desired, all.total(), deleting)
         .forEach(condition -> setCondition(deployment, now, condition));
     setCondition(deployment, now, SetConditions.aggregate("Ready", "MachinesReady", machines));

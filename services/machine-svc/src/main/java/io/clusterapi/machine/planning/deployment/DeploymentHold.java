@@ -12,7 +12,6 @@ import io.clusterapi.machine.planning.state.Labels;
 import io.clusterapi.machine.planning.state.Objects;
 import io.clusterapi.machine.planning.state.RotatedWorkers;
 import io.clusterapi.model.Mapper;
-import io.clusterapi.model.core.ContractVersionedObjectReference;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachineSet;
 import io.clusterapi.model.core.MachineSpec;
@@ -25,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Plans the MachineSets of a MachineDeployment whose rollout is held. They scale, repair, and
@@ -115,23 +113,6 @@ final class DeploymentHold {
       copy.getSpec().rollout.after = null;
     }
     return copy;
-  }
-
-  /** The templates that only its sets name. A topology keeps its own. */
-  static Stream<String> formerTemplates(MachineDeployment deployment, List<MachineSet> sets) {
-    return sets.stream()
-        .filter(set -> !Objects.labels(set).containsKey(Labels.TOPOLOGY_OWNED))
-        .flatMap(set -> templates(set.getSpec().template.spec))
-        .filter(
-            old ->
-                templates(deployment.getSpec().template.spec)
-                    .noneMatch(named -> named.kind.equals(old.kind) && named.name.equals(old.name)))
-        .map(old -> old.kind + " " + old.name);
-  }
-
-  private static Stream<ContractVersionedObjectReference> templates(MachineSpec machine) {
-    return Stream.concat(
-        Stream.of(machine.infrastructureRef), Stream.ofNullable(machine.bootstrap.configRef));
   }
 
   private RolloutGate.Facts facts() {

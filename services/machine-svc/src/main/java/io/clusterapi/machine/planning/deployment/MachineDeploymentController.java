@@ -15,6 +15,7 @@ import io.clusterapi.machine.planning.machine.Adoption;
 import io.clusterapi.machine.planning.machine.MachineController;
 import io.clusterapi.machine.planning.machine.Machines;
 import io.clusterapi.machine.planning.set.MachineSetController;
+import io.clusterapi.machine.planning.set.TemplateCheck;
 import io.clusterapi.machine.planning.state.ClusterSummary;
 import io.clusterapi.machine.planning.state.Deployments;
 import io.clusterapi.machine.planning.state.Labels;
@@ -123,7 +124,8 @@ public final class MachineDeploymentController implements Controller<MachineDepl
           .forEach(scope::wakeAt);
     }
     Machines machines = Machines.of(snapshot).where(machine -> isOf(machine.labels(), deployment));
-    DeploymentConditions.updateStatus(deployment, sets, machines, gate, scope.now());
+    DeploymentConditions.updateStatus(
+        deployment, sets, machines, gate, TemplateCheck.findProblem(scope), scope.now());
     DeploymentProgress.report(deployment, machines, snapshot);
     inPlace.finish();
     return scope.build();
@@ -184,6 +186,9 @@ public final class MachineDeploymentController implements Controller<MachineDepl
       createSet(deployment, sets, scope);
       return;
     }
+    int unavailable =
+        permitUnavailable(
+            deployment, current.filter(any -> !paused && !gate.isStopped()), sets, scope);
     RolloutPlanner.Scaling scaling;
     if (paused) {
       scaling = RolloutPlanner.planPaused(deployment, sets);
@@ -194,7 +199,9 @@ public final class MachineDeploymentController implements Controller<MachineDepl
     } else if (gate.isStopped()) {
       scaling = new DeploymentHold(deployment, current, sets, scope.snapshot()).plan(admitted);
     } else {
-      scaling = RolloutPlanner.plan(deployment, current.get(), sets, Machines.of(scope.snapshot()));
+      scaling =
+          RolloutPlanner.plan(
+              deployment, current.get(), sets, Machines.of(scope.snapshot()), unavailable);
     }
     if (!paused && !gate.isStopped() && !gate.isHeld()) {
       scaling = inPlace.revise(scaling, current.get(), sets);
@@ -226,6 +233,30 @@ public final class MachineDeploymentController implements Controller<MachineDepl
                     set.getMetadata().getName())));
       }
     }
+  }
+
+  /**
+   * maxUnavailable, or zero until the templates of the new Machines are found.
+   *
+   * @param target the set to which Machines may move
+   */
+  private static int permitUnavailable(
+      MachineDeployment deployment,
+      Optional<MachineSet> target,
+      List<MachineSet> sets,
+      PlanningScope<MachineDeployment, Void> scope) {
+    int declared = RolloutPlanner.maxUnavailable(deployment, Deployments.replicas(deployment));
+    if (declared == 0
+        || target.isEmpty()
+        || sets.size() == 1
+        || RolloutPlanner.isOnDelete(deployment)) {
+      TemplateCheck.cancel(scope);
+      return declared;
+    }
+    String occasion = target.get().getMetadata().getName();
+    return TemplateCheck.passes(target.get(), occasion, MachineReason.TemplateChanged, scope)
+        ? declared
+        : 0;
   }
 
   private static void createSet(

@@ -35,7 +35,11 @@ final class RolloutPlanner {
   private RolloutPlanner() {}
 
   static Scaling plan(
-      MachineDeployment deployment, MachineSet current, List<MachineSet> sets, Machines machines) {
+      MachineDeployment deployment,
+      MachineSet current,
+      List<MachineSet> sets,
+      Machines machines,
+      int unavailable) {
     int desired = Deployments.replicas(deployment);
     List<MachineSet> old =
         sets.stream()
@@ -55,7 +59,7 @@ final class RolloutPlanner {
     }
     boolean onDelete = isOnDelete(deployment);
     int surge = onDelete ? 0 : maxSurge(deployment, desired);
-    int unavailable = maxUnavailable(deployment, desired);
+
     int room = desired + surge - oldTotal - peakReplicas(current);
     if (room > 0 || Deployments.specReplicas(current) > desired) {
       scale(

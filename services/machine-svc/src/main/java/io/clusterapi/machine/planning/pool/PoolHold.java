@@ -75,8 +75,16 @@ final class PoolHold {
 
   /** The condition RollingOut. */
   Condition show(Condition rollingOut) {
-    return gate.show(
-        rollingOut, findHeldSource().stream().map(source -> source.kind() + " " + source.name()));
+    Condition shown = gate.show(rollingOut);
+    findHeldSource()
+        .filter(any -> gate.isHeld() && gate.isStopped())
+        .ifPresent(
+            source ->
+                shown.setMessage(
+                    shown.getMessage()
+                        + "\nScaling and repair still need %s %s: keep it, or apply it again"
+                            .formatted(source.kind(), source.name())));
+    return shown;
   }
 
   /** The report stays as it is until the provider has said which instances an edit outdates. */

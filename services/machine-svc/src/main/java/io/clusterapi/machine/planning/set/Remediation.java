@@ -66,6 +66,7 @@ public final class Remediation {
                     .thenComparing(machine -> machine.getMetadata().getName()))
             .toList();
     if (marked.isEmpty()) {
+      TemplateCheck.cancel(scope);
       return;
     }
     Optional<MachineDeployment> deployment =
@@ -99,8 +100,7 @@ public final class Remediation {
                         + deployment.orElseThrow().getSpec().remediation.maxInFlight.getValue()
                         + ")",
                     scope));
-    List<String> blocked =
-        next.isEmpty() ? List.of() : PreflightChecks.failing(set, scope.snapshot());
+    List<String> blocked = next.isEmpty() ? List.of() : findObstacles(next.get(0));
     for (Machine machine : next) {
       if (blocked.isEmpty()) {
         replace(machine, scope);
@@ -108,6 +108,15 @@ public final class Remediation {
         defer(machine, blocked, scope);
       }
     }
+  }
+
+  private List<String> findObstacles(Machine first) {
+    List<String> failing = PreflightChecks.failing(set, scope.snapshot());
+    return !failing.isEmpty()
+            || TemplateCheck.passes(
+                set, first.getMetadata().getUid(), MachineReason.Remediating, scope)
+        ? failing
+        : List.of(TemplateCheck.findProblem(scope).orElse(TemplateCheck.ACT));
   }
 
   private static int freeSlots(Optional<MachineDeployment> deployment, Machines machines) {

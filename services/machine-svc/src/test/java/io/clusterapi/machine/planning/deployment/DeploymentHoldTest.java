@@ -84,7 +84,8 @@ class DeploymentHoldTest {
     edit(spec -> spec.template.spec.infrastructureRef.name = "larger");
     world.reactUntilQuiet();
     assertThat(Conditions.message(world.deployment().getStatus().conditions, "RollingOut"))
-        .contains("still need AWSMachineTemplate workers:");
+        .contains("waits for")
+        .doesNotContain("still need");
 
     assertThat(versions()).containsExactly(OLD, OLD, OLD);
     assertThat(report().state()).isEqualTo(State.Held);

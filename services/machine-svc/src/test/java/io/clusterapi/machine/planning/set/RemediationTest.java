@@ -406,6 +406,8 @@ public class RemediationTest {
     world.reconcile();
     world.tellOfNodes();
     world.reconcile();
+    world.findTemplates();
+    world.reconcile();
   }
 
   private void workers(int replicas, IntOrString maxInFlight) {
