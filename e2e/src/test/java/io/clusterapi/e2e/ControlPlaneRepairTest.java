@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.e2e.stack.CloudLedger;
 import io.clusterapi.e2e.stack.Invariants;
+import io.clusterapi.e2e.stack.RawApi;
 import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.SimulatedClouds;
 import io.clusterapi.e2e.stack.Stack;
@@ -115,10 +116,10 @@ class ControlPlaneRepairTest {
   }
 
   /** Returns the manifest that makes the template again. */
-  private ObjectNode deleteTemplate() {
+  private ObjectNode deleteTemplate() throws Exception {
     String name = cluster.name() + "-control-plane";
     ObjectNode template = stack.api().get(AWS, TEMPLATE, cluster.namespace(), name).orElseThrow();
-    stack.api().delete(AWS, TEMPLATE, cluster.namespace(), name);
+    new RawApi(stack.local()).forceDelete(TEMPLATE, cluster.namespace(), name);
     template.withObject("/metadata").retain("name", "namespace");
     return template.without("status");
   }

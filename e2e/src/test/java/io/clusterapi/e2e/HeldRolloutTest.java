@@ -13,7 +13,6 @@ import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.cluster.Bundle;
-import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.rollout.ClusterRollout;
 import io.clusterapi.model.rollout.PendingChange;
 import io.clusterapi.schemas.Topics;
@@ -248,16 +247,7 @@ class HeldRolloutTest extends HeldClustersCase {
     await(plain, "a hold", () -> isHeld(plain, "nights"));
     stack.api().delete(TestCluster.AWS, "AWSMachineTemplate", NAMESPACE, template);
     plain.scaleWorkers(3);
-    await(
-        plain,
-        "the remedy",
-        () ->
-            Conditions.message(typed(plain).getStatus().conditions, "WorkerMachinesReady")
-                .contains(template + ", found none of that name: apply it"));
 
-    manifests(NEW, 2).stream()
-        .filter(object -> object.path("kind").asText().equals("AWSMachineTemplate"))
-        .forEach(stack.api()::apply);
     await(plain, "another worker", () -> runs(plain, 7, NEW));
   }
 

@@ -10,6 +10,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.OperationObjects;
 import io.clusterapi.model.operations.Protection;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -58,11 +63,20 @@ class RealGuardsTest {
     }
   }
 
-  private void restoreWithoutTemplateOrUnderProtection() {
+  private void restoreWithoutTemplateOrUnderProtection() throws IOException {
     List<String> hosts = listHosts();
     ObjectNode template =
         cluster.api().get(INFRASTRUCTURE, "DevMachineTemplate", NAMESPACE, PLANE).orElseThrow();
-    cluster.api().delete(INFRASTRUCTURE, "DevMachineTemplate", NAMESPACE, PLANE);
+    Config config = Config.fromKubeconfig(Files.readString(cluster.adminKubeconfig()));
+    try (KubernetesClient client = new KubernetesClientBuilder().withConfig(config).build()) {
+      // Only a forced deletion takes a template from its users.
+      client
+          .genericKubernetesResources(INFRASTRUCTURE, "DevMachineTemplate")
+          .inNamespace(NAMESPACE)
+          .withName(PLANE)
+          .withGracePeriod(0)
+          .delete();
+    }
     assertThat(restore(1, "")).contains("DevMachineTemplate " + PLANE);
 
     template.putObject("metadata").put("name", PLANE).put("namespace", NAMESPACE);

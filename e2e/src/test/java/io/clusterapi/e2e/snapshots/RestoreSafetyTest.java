@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.e2e.real.RestoreDrill;
 import io.clusterapi.e2e.stack.Commands;
+import io.clusterapi.e2e.stack.RawApi;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.SimulatedClouds;
@@ -47,11 +48,11 @@ class RestoreSafetyTest {
     TestCluster cluster = createWithSnapshot("well");
     String machine = nameOf(cluster.controlPlaneMachines().get(0));
 
-    stack.api().delete(AWS, TEMPLATE, NAMESPACE, "well-control-plane");
+    new RawApi(stack.local()).forceDelete(TEMPLATE, NAMESPACE, "well-control-plane");
     assertThat(restore(cluster, 1, "")).contains("Wanted AWSMachineTemplate well-control-plane");
     putTemplate("well-control-plane", "ami: {id: ami-gone}");
     assertThat(restore(cluster, 1, "")).contains("MachineCannotStart", "ami-gone");
-    stack.api().delete(AWS, TEMPLATE, NAMESPACE, "well-control-plane");
+    new RawApi(stack.local()).forceDelete(TEMPLATE, NAMESPACE, "well-control-plane");
     putTemplate("well-control-plane", "");
 
     try (SimulatedClouds clouds = new SimulatedClouds(stack)) {
@@ -103,7 +104,7 @@ class RestoreSafetyTest {
     }
 
     // The restore waits for so long that the pauses of the link to the cluster have grown.
-    stack.api().delete(AWS, TEMPLATE, NAMESPACE, "lost-control-plane");
+    new RawApi(stack.local()).forceDelete(TEMPLATE, NAMESPACE, "lost-control-plane");
     restore(cluster, 0, " --wait=false --waive cloud");
     await()
         .pollDelay(Duration.ofSeconds(90))

@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.clusterapi.local.AdminTls;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.LocalStack;
+import io.clusterapi.model.Kind;
+import io.clusterapi.model.Kinds;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -62,6 +64,19 @@ public final class RawApi {
   public JsonNode table(String path) throws IOException, InterruptedException {
     return send("GET", path, "application/json", "", "application/json;as=Table;v=v1;g=meta.k8s.io")
         .json();
+  }
+
+  /** Deletes as {@code kubectl delete --force} does: a template goes even while it is in use. */
+  public void forceDelete(String kind, String namespace, String name)
+      throws IOException, InterruptedException {
+    Kind known = Kinds.findByArgument(kind).orElseThrow();
+    String path =
+        "/apis/%s/namespaces/%s/%s/%s?gracePeriodSeconds=0"
+            .formatted(known.apiVersion(), namespace, known.plural(), name);
+    Answer answer = send("DELETE", path, "application/json", "");
+    if (answer.code() != 200) {
+      throw new AssertionError(answer.text());
+    }
   }
 
   /** One request. */
