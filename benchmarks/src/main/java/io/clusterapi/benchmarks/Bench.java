@@ -75,6 +75,7 @@ public final class Bench implements Runnable {
         new ReplicasBenchmark(),
         new IdleBenchmark(),
         new CompareBenchmark(),
+        new CompilerBenchmark(),
         new MachinesBenchmark(),
         new CostlyBenchmark(),
         new HopsBenchmark());

@@ -85,6 +85,10 @@ final class StackChoice {
     usedHeap = megabytes;
   }
 
+  boolean sets(String key) {
+    return settings.containsKey(key);
+  }
+
   boolean keep() {
     return !noKeep;
   }

@@ -4,6 +4,7 @@ import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.embedded.ProcessRecord;
 import io.clusterapi.local.Component;
+import io.clusterapi.local.LauncherSettings;
 import io.clusterapi.local.LocalSettings;
 import io.clusterapi.local.LocalStack;
 import io.clusterapi.local.ManagementPki;
@@ -52,7 +53,8 @@ public final class BenchStack implements AutoCloseable {
    * @param infrastructures the providers that run
    * @param heapMegabytes the largest heap of a service
    * @param rateLimits whether providers keep the rate limits of real clouds
-   * @param serviceSettings further {@code capi.*} keys for every service
+   * @param serviceSettings further {@code capi.*} keys for every service, and {@code
+   *     capi.local.compiler}
    * @param simulatorSettings further {@code capi.simulator.*} keys
    */
   public record Wish(
@@ -116,6 +118,9 @@ public final class BenchStack implements AutoCloseable {
                 .orElse(false));
     Map<String, String> services = new HashMap<>(wish.serviceSettings());
     services.put("capi.provider.rate-limits", Boolean.toString(wish.rateLimits()));
+    Map<String, String> launcher = new HashMap<>(services);
+    launcher.keySet().retainAll(Set.of("capi.local.compiler"));
+    services.keySet().removeAll(launcher.keySet());
     Map<String, String> simulator = new HashMap<>(free.simulatorSettings());
     simulator.putAll(wish.simulatorSettings());
     Options options =
@@ -131,7 +136,7 @@ public final class BenchStack implements AutoCloseable {
             simulator,
             false,
             replicas,
-            free.launcher());
+            new LauncherSettings(launcher));
     for (String infrastructure : wish.infrastructures()) {
       options = options.withInfrastructure(infrastructure);
     }
