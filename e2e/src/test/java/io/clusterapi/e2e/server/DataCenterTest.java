@@ -67,7 +67,9 @@ class DataCenterTest {
         .isEqualTo("kept");
     SITE.client().eventually(REQUEST);
     server.root().eventually("systemctl is-active timers.target");
-    assertThat(server.journal()).contains("-- Boot").doesNotContain("Stopping nginx");
+    assertThat(server.journal())
+        .containsPattern("(?s)Started nginx.*Journal started")
+        .doesNotContain("Stopping nginx");
   }
 
   @Test
@@ -110,7 +112,7 @@ class DataCenterTest {
       admin.follow("packages.md", "Install the Debian package");
       assertThat(admin.type("dpkg --verify capi")).isEmpty();
       assertThat(server.guest().run("capi --version")).contains(Clusterctl.version());
-      assertThat(server.guest().run("clusterctl --version")).contains(Clusterctl.version());
+      assertThat(server.guest().run("clusterctl version")).contains(Clusterctl.version());
       admin.type("du -sm *.deb /usr/lib/capi; sudo apt purge --yes capi");
     }
     assertThat(server.root().run("find /usr/lib /usr/bin -maxdepth 1 -name capi")).isEmpty();
