@@ -4,6 +4,7 @@ import io.clusterapi.schemas.EventCodec;
 import io.clusterapi.schemas.KnownSchemas;
 import io.clusterapi.schemas.Topic;
 import io.clusterapi.schemas.Topics;
+import io.clusterapi.schemas.kafka.LeaderEpochs;
 import io.clusterapi.schemas.kafka.SchemaTopic;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -119,6 +120,7 @@ public final class Mirror implements AutoCloseable {
     }
     try (var consumer = openConsumer()) {
       polling = consumer;
+      LeaderEpochs.forgetLostPartitions(consumer);
       var producer = openProducer();
       try {
         producer.initTransactions();

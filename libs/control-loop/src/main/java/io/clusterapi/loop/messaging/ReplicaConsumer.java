@@ -6,6 +6,7 @@ import io.clusterapi.loop.leadership.Ownership;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.schemas.Topic;
 import io.clusterapi.schemas.WrongSetting;
+import io.clusterapi.schemas.kafka.LeaderEpochs;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.kafka.KafkaClientMetrics;
 import io.smallrye.common.annotation.Identifier;
@@ -129,6 +130,7 @@ public class ReplicaConsumer implements HealthIndicator {
         KafkaClientMetrics meters = new KafkaClientMetrics(consumer)) {
       meters.bindTo(metrics);
       contact.follow(consumer);
+      LeaderEpochs.forgetLostPartitions(consumer);
       try {
         poll(
             new GroupMember(
