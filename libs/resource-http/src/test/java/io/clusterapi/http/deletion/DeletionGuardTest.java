@@ -13,6 +13,8 @@ import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.UsedObject;
 import io.clusterapi.model.feature.Features;
+import io.clusterapi.model.operations.Protection;
+import io.clusterapi.model.rollout.RolloutAnnotations;
 import io.clusterapi.model.usage.ObjectUser;
 import io.clusterapi.model.usage.UsageMarks;
 import io.clusterapi.model.usage.UsingCluster;
@@ -310,6 +312,41 @@ class DeletionGuardTest {
 
     assertThat(isRefused(put("SnapshotStore", "team", "s3", "{}"), "eve")).isTrue();
     assertThat(isRefused(put("SnapshotStore", "team", "old", "{}"), "eve")).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, true, none, true",
+    "true, true, weekends, false",
+    "false, true, none, false",
+    "true, false, none, false"
+  })
+  void aProtectedClusterWithAHeldChangeCannotLeaveItsLastWindow(
+      String guarded, boolean waiting, String label, boolean rejected) throws IOException {
+    for (String name : List.of("nights", "weekends")) {
+      put(
+          "MaintenanceWindow",
+          "team",
+          name,
+          "spec: {clusterSelector: {matchLabels: {window: %s}}}".formatted(name));
+    }
+    ObjectNode stored =
+        put("Cluster", "team", "shop", "metadata: {labels: {window: nights}}").object().deepCopy();
+    stored
+        .withObject("/metadata/annotations")
+        .put(Protection.ANNOTATION, guarded)
+        .put(RolloutAnnotations.STATE, waiting ? "{\"waiting\":{\"message\":\"waits\"}}" : "{}");
+    ObjectNode next = stored.deepCopy();
+    next.withObject("/metadata/labels").put("window", label);
+
+    assertThat(
+            ProtectedHolds.checkLabels(store, stored, next)
+                .replaceWith(false)
+                .onFailure(ApiFailure.class)
+                .recoverWithItem(true)
+                .await()
+                .indefinitely())
+        .isEqualTo(rejected);
   }
 
   private void protect() {

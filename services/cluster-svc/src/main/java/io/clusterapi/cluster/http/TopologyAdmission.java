@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.cluster.operation.TopologyThreads;
 import io.clusterapi.http.ServiceClient;
+import io.clusterapi.http.deletion.ProtectedHolds;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.serving.ModelRules;
 import io.clusterapi.http.serving.NamespaceQuota;
@@ -99,6 +100,14 @@ class TopologyAdmission extends ModelRules {
 
   @Override
   public Uni<ObjectNode> completed(Kind kind, ObjectNode object, Optional<ObjectNode> existing) {
+    return kind.equals(CLUSTER) && existing.isPresent()
+        ? ProtectedHolds.checkLabels(store, existing.get(), object)
+            .chain(() -> completeTopology(kind, object, existing))
+        : completeTopology(kind, object, existing);
+  }
+
+  private Uni<ObjectNode> completeTopology(
+      Kind kind, ObjectNode object, Optional<ObjectNode> existing) {
     boolean concernsTopology =
         kind.equals(CLASS)
             || (kind.equals(CLUSTER) && object.path("spec").path("topology").isObject());
