@@ -187,7 +187,7 @@ public final class MachineDeploymentController implements Controller<MachineDepl
       return;
     }
     int unavailable =
-        permitUnavailable(
+        UnavailableLimit.plan(
             deployment, current.filter(any -> !paused && !gate.isStopped()), sets, scope);
     RolloutPlanner.Scaling scaling;
     if (paused) {
@@ -198,6 +198,8 @@ public final class MachineDeploymentController implements Controller<MachineDepl
       scaling = RolloutPlanner.Scaling.NONE;
     } else if (gate.isStopped()) {
       scaling = new DeploymentHold(deployment, current, sets, scope.snapshot()).plan(admitted);
+    } else if (UnavailableLimit.isAwaited(unavailable, scope)) {
+      scaling = RolloutPlanner.Scaling.NONE;
     } else {
       scaling =
           RolloutPlanner.plan(
@@ -233,30 +235,6 @@ public final class MachineDeploymentController implements Controller<MachineDepl
                     set.getMetadata().getName())));
       }
     }
-  }
-
-  /**
-   * maxUnavailable, or zero until the templates of the new Machines are found.
-   *
-   * @param target the set to which Machines may move
-   */
-  private static int permitUnavailable(
-      MachineDeployment deployment,
-      Optional<MachineSet> target,
-      List<MachineSet> sets,
-      PlanningScope<MachineDeployment, Void> scope) {
-    int declared = RolloutPlanner.maxUnavailable(deployment, Deployments.replicas(deployment));
-    if (declared == 0
-        || target.isEmpty()
-        || sets.size() == 1
-        || RolloutPlanner.isOnDelete(deployment)) {
-      TemplateCheck.cancel(scope);
-      return declared;
-    }
-    String occasion = target.get().getMetadata().getName();
-    return TemplateCheck.passes(target.get(), occasion, MachineReason.TemplateChanged, scope)
-        ? declared
-        : 0;
   }
 
   private static void createSet(
