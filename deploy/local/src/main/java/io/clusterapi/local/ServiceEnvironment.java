@@ -39,7 +39,7 @@ final class ServiceEnvironment {
     keys.put("capi.secrets.key-file", state.secretsKey().toString());
     // The gateway serves the kinds of exactly those services whose addresses it has. The core
     // services apply topologies and updates in place at every service, whether it runs or not.
-    // The others only read Secrets. So a new provider does not require their restart.
+    // The others call only the core services. So a new provider does not require their restart.
     for (Component other : Component.services()) {
       boolean asked =
           service == Component.GATEWAY
@@ -47,6 +47,8 @@ final class ServiceEnvironment {
               : service == Component.CLUSTER
                   || service == Component.MACHINE
                   || service == Component.CONTROL_PLANE
+                  || other == Component.CLUSTER
+                  || other == Component.MACHINE
                   || other == Component.CONTROL_PLANE;
       // The address of the bridge makes cluster-svc admit foreign kinds.
       if (!asked || (other == Component.BRIDGE && !options.components().contains(other))) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.http.InternalCall;
+import io.clusterapi.loop.fairness.SharedAnswer;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.loop.persistence.StoredResource;
 import io.clusterapi.loop.plan.ClusterKey;
@@ -173,8 +174,7 @@ public final class ReferenceSearch implements InternalCall {
                                           Map.Entry::getKey,
                                           Collectors.mapping(
                                               Map.Entry::getValue, Collectors.toList()))))
-                      .memoize()
-                      .indefinitely())
+                      .plug(SharedAnswer::of))
           .map(index -> index.getOrDefault(used, List.of()));
     }
 

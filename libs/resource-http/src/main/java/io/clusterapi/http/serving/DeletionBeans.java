@@ -17,6 +17,7 @@ import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
+import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.UsedObject;
 import io.clusterapi.model.operations.Protection;
 import io.clusterapi.model.usage.ObjectUser;
@@ -118,7 +119,7 @@ class DeletionBeans {
     return new HoldWatch(vertx, store, guard, fence, clock);
   }
 
-  /** A service that is not part of the installation has no users. */
+  /** A provider that is not part of the installation has no users. */
   private static Uni<List<ObjectUser>> ask(ServiceClient client, Owner owner, UsedObject used) {
     return Uni.createFrom()
         .completionStage(
@@ -135,7 +136,8 @@ class DeletionBeans {
         .onFailure(
             failure ->
                 failure instanceof ServiceClient.Failure known
-                    && known.problem() == ServiceClient.Problem.OwnerUnknown)
+                    && known.problem() == ServiceClient.Problem.OwnerUnknown
+                    && ProviderCatalog.of(owner).isPresent())
         .recoverWithItem(List.of());
   }
 

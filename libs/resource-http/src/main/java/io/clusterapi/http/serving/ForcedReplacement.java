@@ -31,8 +31,10 @@ final class ForcedReplacement {
     }
     ApiFailure plain =
         ApiFailure.badRequest(
-            refused
-                .answer()
+            ApiFailure.refused(refused)
+                .status()
+                .path("message")
+                .asText()
                 .replaceAll("is\\simmutable", "cannot be changed")
                 .replaceAll("immutable\\sfield", "unchangeable field"));
     if (Usage.isFoundation(call.kind()) || Protection.appliesTo(call.kind().kind())) {
