@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
@@ -31,7 +32,13 @@ record PlatformAdapter(Path project, Platform platform, boolean withHelm) {
   private static final Pattern MAIN_JAR = Pattern.compile("programs/[^/]+/[^/]+\\.jar");
   private static final Pattern SIGNATURE = Pattern.compile("META-INF/[^/]+\\.(SF|RSA|DSA|EC)");
 
+  /** Only a checkout can build packages. */
+  private static final Predicate<String> PACKAGING_TOOL =
+      Pattern.compile("(programs/launcher/)?lib/(jdeb|ant)-[\\d.]+\\.jar").asMatchPredicate();
+
   void adapt(PackageListing listing) throws IOException {
+    listing.files().keySet().removeIf(PACKAGING_TOOL);
+    new CodecTrimmer(platform).trim(listing, project.resolve("target/native/" + platform.id()));
     for (String path : List.copyOf(listing.files().keySet())) {
       Optional<Replacement> replacement = NativeLibrary.findReplacement(path, platform);
       if (replacement.isPresent()) {
@@ -104,6 +111,7 @@ record PlatformAdapter(Path project, Platform platform, boolean withHelm) {
         paths.add(replacement.map(Replacement::path).orElse(path));
       }
     }
+    paths.removeIf(PACKAGING_TOOL);
     return String.join(" ", paths);
   }
 
