@@ -105,6 +105,11 @@ public final class UndoPlan {
     return stage.version();
   }
 
+  /** The cluster as it was when the command began. */
+  UpgradeFacts facts() {
+    return facts;
+  }
+
   Stage stage() {
     return stage;
   }

@@ -1,12 +1,16 @@
 package io.clusterapi.clusterctl.clusterupgrade;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.clusterupgrade.UpgradePlan.Rollout;
 import io.clusterapi.clusterctl.clusterupgrade.UpgradePlan.Stage;
 import io.clusterapi.clusterctl.progress.ClusterFollower;
 import io.clusterapi.clusterctl.progress.MachineGroup;
 import io.clusterapi.clusterctl.tree.ClusterObjects;
 import io.clusterapi.topology.plan.TopologyLabels;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -33,6 +37,55 @@ public record UndoRun(ClusterFollower cluster, Consumer<String> out) {
                     .ifPresent(group -> steps().declare(objects, group, rollout, stage.version())));
       }
     }
+  }
+
+  /**
+   * Takes back {@link #declare}, after a check that needed the older spec has failed. The control
+   * plane is last, since its hold covers the workers.
+   *
+   * @return false if an earlier command changed the specs, or if the API rejects the earlier values
+   */
+  public boolean revert(UndoPlan plan) {
+    UpgradeFacts before = plan.facts();
+    if (before.declared().equals(plan.version())) {
+      return false;
+    }
+    List<Rollout> rollouts = new ArrayList<>(plan.stage().rollouts());
+    Collections.reverse(rollouts);
+    try {
+      rollouts.forEach(rollout -> cluster.change(objects -> revert(objects, rollout, before)));
+      return true;
+    } catch (Failure failure) {
+      out.accept("The specs could not be reverted: " + failure.text());
+      return false;
+    }
+  }
+
+  private void revert(ClusterObjects objects, Rollout rollout, UpgradeFacts before) {
+    MachineGroup old = rollout.group();
+    ObjectNode patch =
+        old.isControlPlane() ? markUndo(old.object(), null) : old.object().objectNode();
+    ObjectNode spec = patch.putObject("spec");
+    if (old.isOfTopology()) {
+      if (old.isControlPlane()) {
+        spec.set("topology", before.topology());
+        cluster.patch(objects.cluster(), patch);
+      }
+      return;
+    }
+    ObjectNode machine = spec.withObject(old.machineSpecPath());
+    machine.set("infrastructureRef", old.templateReference());
+    if (old.isControlPlane()) {
+      spec.put("version", old.version());
+    } else {
+      machine.put("version", old.object().at("/spec/template/spec/version").textValue());
+    }
+    if (old.isPool() && rollout.image().isPresent()) {
+      cluster.patchSpec(
+          UpgradeFacts.read(cluster.api(), objects).templates().get(old.id()),
+          PinnedImage.of(before.templates().get(old.id())).orElseThrow().asPatch());
+    }
+    MachineGroup.find(objects, old.id()).ifPresent(group -> cluster.patch(group.object(), patch));
   }
 
   /** Returns when every group runs the older version. */

@@ -11,6 +11,7 @@ import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.operations.Progress;
 import io.clusterapi.model.waiting.Cause;
 import io.clusterapi.model.waiting.Need;
+import io.clusterapi.model.waiting.Phrases;
 import io.clusterapi.model.waiting.Wait;
 import java.time.Duration;
 import java.time.Instant;
@@ -92,12 +93,22 @@ public record OperationClient(ApiClient api, String namespace, String cluster) {
   }
 
   /**
-   * Returns when a service has answered a new object.
+   * Returns when a restore waits for its version in the specs, or has passed its checks.
    *
    * @throws Failure when the answer is a refusal
    */
-  public void awaitStart(String kind, String name, Duration patience) {
-    await(kind, name, patience, step -> {}, object -> !object.has("status"));
+  public void awaitChecks(String restore, Duration patience) {
+    await(
+        "EtcdRestore",
+        restore,
+        patience,
+        step -> {},
+        object ->
+            !object.has("status")
+                || (object.at("/status/phase").asText().equals("Checking")
+                    && !OperationObjects.progress(object)
+                        .message()
+                        .startsWith(Phrases.AWAITS_VERSION)));
   }
 
   private ObjectNode await(

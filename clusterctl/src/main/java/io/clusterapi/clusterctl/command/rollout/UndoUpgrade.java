@@ -178,8 +178,7 @@ public final class UndoUpgrade implements Runnable {
     UndoRun run =
         new UndoRun(
             new ClusterFollower(client.api(), client.namespace(), name, patience), out::println);
-    // A restore that is refused at once leaves the specs as they are.
-    client.awaitStart(RESTORE, restore, patience);
+    client.awaitChecks(restore, patience);
     run.declare(plan);
     out.println("Make these edits in Git too:");
     plan.editsForGit(readFacts(client)).forEach(out::println);
@@ -193,6 +192,11 @@ public final class UndoUpgrade implements Runnable {
         out.println("The snapshot " + last + " has the state from before the undo.");
       }
     } catch (Failure failure) {
+      if (isRejected(restore, client) && run.revert(plan)) {
+        throw new Failure(
+            failure.text(),
+            "The specs are as before, so leave Git as it is. Remove the cause and repeat this command.");
+      }
       throw new Failure(
           failure.text(),
           "The specs keep %s. Remove the cause and repeat this command, or declare the newer version again."
@@ -200,5 +204,11 @@ public final class UndoUpgrade implements Runnable {
     }
     run.awaitGroups(plan);
     out.printf("Cluster %s/%s runs %s.%n", client.namespace(), name, plan.version());
+  }
+
+  private static boolean isRejected(String restore, OperationClient client) {
+    return client.list(RESTORE).stream()
+        .filter(one -> MovingObjects.name(one).equals(restore))
+        .anyMatch(one -> one.at("/status/phase").asText().equals("Refused"));
   }
 }

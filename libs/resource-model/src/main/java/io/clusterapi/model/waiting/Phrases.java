@@ -16,6 +16,12 @@ public final class Phrases {
   /** In a control plane's RollingOut, while the snapshot before an upgrade is missing. */
   public static final String BEFORE_UPGRADE = "spec.beforeUpgrade of EtcdSnapshotSchedule";
 
+  /** In an EtcdRestore that has checked all it can until the spec has its version. */
+  public static final String AWAITS_VERSION = "Waiting until KubeadmControlPlane";
+
+  /** Begins a Machine's UpToDate if only the version of its kubelet differs. */
+  public static final String OTHER_KUBELET = "* Node.status.nodeInfo.kubeletVersion ";
+
   /** In ScalingUp and ScalingDown, as upstream has it. */
   static final String BLOCKED = "is blocked because";
 

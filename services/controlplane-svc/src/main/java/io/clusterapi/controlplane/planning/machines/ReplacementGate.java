@@ -22,7 +22,9 @@ import io.clusterapi.planning.Arbiter;
 import io.clusterapi.planning.Obstacle;
 import io.clusterapi.topology.plan.TopologyLabels;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -36,6 +38,7 @@ public final class ReplacementGate {
   private final RolloutGate gate;
   private final Obstacles obstacles;
   private final KubeadmControlPlane permitted;
+  private final UpToDate differences;
   private final UpToDate upToDate;
 
   /**
@@ -78,7 +81,7 @@ public final class ReplacementGate {
         admitsEdit()
             || (edit() != Activity.Upgrade && restore.filter(this::followsEdits).isPresent());
     this.permitted = follows ? controlPlane : running.applyTo(controlPlane);
-    UpToDate differences =
+    this.differences =
         permitted == controlPlane
             ? declared
             : UpToDate.of(permitted, memory, machines, snapshot.now());
@@ -91,6 +94,9 @@ public final class ReplacementGate {
       return Optional.empty();
     }
     String version = controlPlane.getSpec().version;
+    if (isUndo(version, snapshot)) {
+      return Optional.of(Obstacle.Downgrade);
+    }
     if (Versions.of(version).getMinor() < Versions.of(running.version()).getMinor()
         && snapshot
             .view(ClusterDesired.class)
@@ -109,6 +115,19 @@ public final class ReplacementGate {
         : Optional.empty();
   }
 
+  /** Only its restore carries out an undo, even to a patch version that a rollout could reach. */
+  private boolean isUndo(String version, ClusterSnapshot snapshot) {
+    Map<String, String> own = Metadata.annotations(controlPlane);
+    return Versions.of(version).isLowerThan(Versions.of(running.version()))
+        && (version.equals(own.get(EtcdRestore.VERSION))
+            || version.equals(own.get(TopologyLabels.UNDO_UPGRADE))
+            || snapshot
+                .view(ClusterDesired.class)
+                .map(cluster -> cluster.getMeta().getAnnotations().get(TopologyLabels.UNDO_UPGRADE))
+                .filter(version::equals)
+                .isPresent());
+  }
+
   private Activity edit() {
     return running.version().equals(controlPlane.getSpec().version)
         ? Activity.Replacement
@@ -122,6 +141,12 @@ public final class ReplacementGate {
       case UpToDate.ROTATED -> gate.admitsRotation();
       default -> admitsEdit();
     };
+  }
+
+  /** Whether a new Machine would get another version, template or configuration than this one. */
+  public boolean isSuperseded(ControlPlaneMachine machine) {
+    Set<String> ofAge = Set.of(UpToDate.EXPIRING, UpToDate.TOO_OLD, UpToDate.ROTATED);
+    return !differences.only(line -> !ofAge.contains(line)).test(machine);
   }
 
   public boolean admitsRepair() {

@@ -25,6 +25,7 @@ import io.clusterapi.model.operations.EtcdRestoreStatus;
 import io.clusterapi.model.operations.EtcdSnapshot;
 import io.clusterapi.model.operations.Progress;
 import io.clusterapi.model.order.Orders;
+import io.clusterapi.model.waiting.Phrases;
 import io.clusterapi.planning.Activity;
 import io.clusterapi.planning.Note;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -32,6 +33,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Takes a restore through its phases. The control plane follows them in {@link Rebuild}. */
@@ -160,9 +162,13 @@ public final class EtcdRestoreController implements Controller<EtcdRestore> {
     if (named == null || named.equals(declared)) {
       return true;
     }
-    scope.reportWaiting(
-        "Waiting until KubeadmControlPlane %s has spec.version %s; it has %s"
-            .formatted(Metadata.name(scope.controlPlane()), named, declared));
+    // clusterctl edits the specs when it reads this message, so the snapshot is checked first.
+    if (ensureCopy(scope)) {
+      scope.reportWaiting(
+          "%s %s has spec.version %s; it has %s"
+              .formatted(
+                  Phrases.AWAITS_VERSION, Metadata.name(scope.controlPlane()), named, declared));
+    }
     return false;
   }
 
@@ -192,7 +198,10 @@ public final class EtcdRestoreController implements Controller<EtcdRestore> {
             .put("store", scope.memory().store())
             .put("id", source.get().getStatus().id)
             .put("clusterUID", scope.cluster().uid())
-            .put("version", scope.specToBoot().getSpec().version);
+            .put(
+                "version",
+                Objects.requireNonNullElse(
+                    scope.object().getSpec().version, scope.specToBoot().getSpec().version));
     RestoredKeys.describe(request, scope);
     if (!scope.run(copying, request, "Checking and copying EtcdSnapshot " + name)) {
       return false;

@@ -11,6 +11,7 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.model.bootstrap.InitConfiguration;
 import io.clusterapi.model.bootstrap.KubeadmConfig;
 import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.Manifests;
 import io.clusterapi.model.operations.EtcdRestore;
@@ -21,6 +22,7 @@ import io.clusterapi.model.operations.Progress;
 import io.clusterapi.model.order.Orders;
 import io.clusterapi.model.rollout.ClusterRollout;
 import io.clusterapi.model.rollout.RolloutReport;
+import io.clusterapi.topology.plan.TopologyLabels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.util.List;
@@ -162,6 +164,21 @@ class RunningSpecTest extends HoldFixture {
     assertThat(rollingOut().getMessage()).contains("clusterctl upgrade undo c1");
 
     restore("");
+    assertThat(running()).hasSize(3).containsOnly(OLD);
+  }
+
+  /** Release 0.6's clusterctl declares the older version before the checks have ended. */
+  @Test
+  void theOlderPatchVersionOfARejectedUndoReplacesNoMachine() {
+    declare("v1.35.4", "cp");
+    Set<String> upgraded = Set.copyOf(cluster.machines.keySet());
+    KubeadmControlPlane marked = Mapper.copy(cluster.controlPlane(), KubeadmControlPlane.class);
+    Metadata.setAnnotation(marked, TopologyLabels.UNDO_UPGRADE, "v1.35.3");
+    cluster.table.update(marked);
+    declare("v1.35.3", "cp");
+    assertThat(cluster.machines).containsOnlyKeys(upgraded);
+
+    restore(", version: v1.35.3");
     assertThat(running()).hasSize(3).containsOnly(OLD);
   }
 
