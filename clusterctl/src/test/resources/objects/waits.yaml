@@ -285,3 +285,14 @@ Machine/m:
     operations.clusterapi.io/rollout-stage: '{"stages":{"team/fleet":"prod"},"phase":"UpToDate","change":"c1"}'}}},
   RolloutPolicy/fleet: {spec: {gates: [{type: Ready}], stages: [{name: prod, clusterSelector: {}}]},
     status: {conditions: [{type: GatesKnown, status: "False", reason: GateUnknown, message: "no selected Cluster has Ready"}]}}}}
+---
+{cause: ImageMismatch, says: "ami-old", next: "kubectl edit machinedeployment md -n team", objects: {
+  Machine/m: {status: {conditions: [{type: FaultFree, status: "False", reason: KubeletVersionMismatch, message: "Its image has kubelet v1.35.3, but v1.35.5 is declared"}]}},
+  AWSMachine/m: {spec: {ami: {id: ami-old}}}}}
+---
+{cause: Replacing, says: "differs from its spec", next: "kubectl describe cluster demo -n team", objects: {
+  Cluster/demo: {status: {conditions: [{type: Available, status: "True"}, {type: Reconciling, status: "True", reason: Reconciling, message: "Waiting until ControlPlaneMachinesUpToDate is True"}]}}}}
+---
+{cause: ScalingBlocked, says: "newer version than the control plane", next: "kubectl edit machinedeployment md -n team", objects: {
+  KubeadmControlPlane/cp: {spec: {version: v1.35.3, machineTemplate: {}}},
+  MachineDeployment/md: {spec: {template: {spec: {version: v1.36.1}}}, status: {conditions: [{type: RollingOut, status: "True", reason: RollingOut, message: "Rolling out 1 not up-to-date replicas"}]}}}}

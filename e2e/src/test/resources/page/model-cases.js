@@ -62,6 +62,12 @@ test("a new machine is a change, and a broken machine is trouble", () => {
   same(health([...RUNNING, is("ControlPlaneAvailable", "False")]), "failing");
 });
 
+test("a cluster is not finished while Reconciling says so", () => {
+  const behind = [is("Reconciling", "True", 1, "Reconciling"), is("ControlPlaneMachinesUpToDate", "False", 1, "NotUpToDate")];
+  const found = model.summarize(cluster([...RUNNING, ...behind]), NOW);
+  same([found.activity, found.rollout.state], ["Reconciling", "Rolling"]);
+});
+
 test("an upgrade shows apart from health, with its progress", () => {
   const rolling = is("RollingOut", "True", 1, "RollingOut");
   const versions = [{ version: "v1.9.0", replicas: 3 }, { version: "v1.10.0+build", replicas: 1 }];

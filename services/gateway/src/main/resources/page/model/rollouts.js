@@ -45,7 +45,8 @@ export function placeInRollout(cluster) {
   const member = readAnnotation(cluster, "rollout-stage");
   const stages = Object.entries(member.stages ?? {});
   const [policy, stage] = stages.length === 1 ? stages[0] : [];
-  let state = change || member.phase === "Rolling" || isTrue(cluster, "RollingOut") ? "Rolling" : "UpToDate";
+  const outdated = ["ControlPlaneMachinesUpToDate", "WorkerMachinesUpToDate"].some((type) => condition(cluster, type)?.status === "False");
+  let state = change || outdated || member.phase === "Rolling" || isTrue(cluster, "RollingOut") ? "Rolling" : "UpToDate";
   if (state === "UpToDate" && condition(cluster, "TopologyReconciled")?.reason === "ReconcileFailed") state = "Blocked";
   if (waiting) state = ["Checking", "Blocked"].includes(member.phase) ? member.phase : "Held";
   return { policy, stage, state, waiting, change: change?.id ?? member.change ?? "", machines: change?.machines ?? 0, version: change?.version };

@@ -17,7 +17,7 @@ export const TONES = ["bad", "warn", "busy", "idle", "good"];
 const state = (tone, title, found, more) => ({ tone, title, message: found?.message ?? "", reason: found?.reason, since: found?.lastTransitionTime, ...more });
 
 /** The tree shows the fault of a Machine on that Machine, and not on its owners. */
-const isOwnFault = (found) => isFault(found) && found.reason !== "MachineHasFault";
+const isOwnFault = (found) => isFault(found) && !["MachineHasFault", "CloudResourceHasFault"].includes(found.reason);
 
 /** The unmet condition that says most: a fault before a wait, and a single step before the sum `Ready`. */
 function tellingCondition(object) {
@@ -43,6 +43,7 @@ function machineState(machine, objects) {
   const fault = [host, hostStep, bootstrap, node?.status === "False" && node].find(isFault) ?? (machine.status?.nodeRef ? undefined : unmet(machine, "FaultFree"));
   if (fault) return state("bad", "Failed", fault);
   if (isTrue(machine, "Ready")) {
+    if (unmet(machine, "FaultFree")) return state("bad", "Failed", unmet(machine, "FaultFree"));
     const outdated = condition(machine, "UpToDate");
     return outdated?.status === "False" ? state("idle", "Outdated", outdated) : state("good", "Ready", condition(machine, "Ready"));
   }
@@ -77,6 +78,7 @@ export function stateOf(object, objects) {
   const main = ["Available", "Ready", "MachinesReady", "RemediationAllowed"].map((type) => condition(object, type)).find(Boolean);
   const rollout = condition(object, "RollingOut");
   if (main?.status === "True" && rollout?.reason === "RolloutHeld") return state("idle", "Held", rollout);
+  if (main?.status === "True" && isTrue(object, "Reconciling")) return state("busy", "Reconciling", condition(object, "Reconciling"));
   if (main?.status === "True" || (!main && (object.status?.ready || object.status?.initialization?.provisioned))) {
     return state("good", main?.type === "RemediationAllowed" ? "Watching" : "Ready", main);
   }

@@ -106,6 +106,7 @@ export function summarize(cluster, now, controlPlaneVersion = "") {
   const machines = countMachines(controlPlane, workers);
   const verdict = judge(cluster, now);
   const starting = verdict.health === "ready" && machines.ready < machines.desired;
+  const unfinished = verdict.health === "ready" && condition(cluster, "Reconciling")?.reason === "Reconciling";
   const summary = {
     id: `${namespace}/${name}`,
     order: `${namespace} ${name}`.replace(/\d+/g, (digits) => digits.padStart(8, "0")),
@@ -119,7 +120,7 @@ export function summarize(cluster, now, controlPlaneVersion = "") {
     machines,
     rollout,
     ...verdict,
-    activity: activityOf(cluster, upgrading) || (starting ? "Waiting for machines" : ""),
+    activity: activityOf(cluster, upgrading) || (starting ? "Waiting for machines" : unfinished ? "Reconciling" : ""),
   };
   const pairs = Object.entries(labels).map(([key, value]) => `${key}=${value}`);
   const stage = rollout.policy ? `stage:${rollout.policy}/${rollout.stage}/` : "stage:none";

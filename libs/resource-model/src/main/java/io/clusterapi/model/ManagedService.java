@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.semver4j.Semver;
 
 /**
  * A cloud's service that runs control planes (ADR 0078).
@@ -51,6 +52,16 @@ public record ManagedService(
   /** Whether a kind of control plane belongs to a service that {@link #takesPatch}. */
   public static boolean runsDeclaredPatch(String kind) {
     return of(kind).filter(ManagedService::takesPatch).isPresent();
+  }
+
+  /** Whether a control plane has yet to reach its declared version. False if either is unknown. */
+  public boolean isBehind(String running, String declared) {
+    Semver actual = Semver.coerce(running);
+    Semver wanted = Semver.coerce(declared);
+    return actual != null
+        && wanted != null
+        && actual.withClearedPreReleaseAndBuild().isLowerThan(wanted)
+        && (takesPatch || actual.getMinor() != wanted.getMinor());
   }
 
   /** The service that boots the nodes of a kind of pool, or of its template. */

@@ -59,7 +59,7 @@ public final class KnownConditions {
               WorkerMachinesReady: True=Ready,NoReplicas False=NotReady Unknown=ReadyUnknown,InternalError
               ControlPlaneMachinesUpToDate: True=UpToDate,NoReplicas False=NotUpToDate Unknown=UpToDateUnknown,InternalError
               WorkerMachinesUpToDate: True=UpToDate,NoReplicas False=NotUpToDate Unknown=UpToDateUnknown,InternalError
-              FaultFree: False=MachineHasFault,KindNotServed
+              FaultFree: False=MachineHasFault,KindNotServed,CloudResourceHasFault
               RemoteConnectionProbe: True=ProbeSucceeded False=ProbeFailed
               Deleting: False=NotDeleting True=WaitingForBeforeDeleteHook,WaitingForWorkersDeletion,WaitingForControlPlaneDeletion,WaitingForInfrastructureDeletion,DeletionCompleted
               TopologyReconciled: True=ReconcileSucceeded False=ReconcileFailed,ClusterClassNotReconciled,ClusterCreating,ClusterUpgrading,MachineDeploymentsUpgradeDeferred,MachinePoolsUpgradeDeferred,RolloutHeld

@@ -77,8 +77,6 @@ public abstract class ManagedControlPlaneController<P extends HasMetadata>
     return RolloutGate.of(
         plane,
         snapshot,
-        () ->
-            UpgradeHold.facts(
-                parts.asMarked(plane), runningVersion(parts), kind.service().takesPatch()));
+        () -> UpgradeHold.facts(parts.asMarked(plane), runningVersion(parts), kind.service()));
   }
 }

@@ -20,8 +20,14 @@ public final class Fault {
    */
   public static final String MACHINE_HAS_FAULT = "MachineHasFault";
 
+  /** The reason on a Cluster whose managed control plane or pool has failed. */
+  public static final String CLOUD_HAS_FAULT = "CloudResourceHasFault";
+
   /** No provider serves the kind of a referenced object. */
   public static final String KIND_NOT_SERVED = "KindNotServed";
+
+  /** A Machine's Node runs another version than the Machine declares. */
+  public static final String VERSION_MISMATCH = "KubeletVersionMismatch";
 
   private Fault() {}
 

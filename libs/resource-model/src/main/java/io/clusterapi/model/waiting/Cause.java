@@ -46,6 +46,7 @@ public enum Cause {
   NodeNotReady(Time),
   NetworkPluginMissing(Repair),
   BootstrapFailed(Repair),
+  ImageMismatch(Repair),
   HostStopped(Repair),
   HostGone(Repair),
   NodeLost(Repair),

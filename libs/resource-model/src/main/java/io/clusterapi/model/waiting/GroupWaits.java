@@ -5,6 +5,7 @@ import io.clusterapi.model.Groups;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.semver4j.Semver;
 
 /** The waits of the control plane, the MachineDeployments and the MachinePools. */
 record GroupWaits(Facts facts) {
@@ -166,6 +167,34 @@ record GroupWaits(Facts facts) {
                             .then(
                                 "If this lasts, remove the cause that the object names",
                                 Facts.kubectl("describe", group))));
+  }
+
+  /** Such workers wait for an upgrade that nobody has declared. */
+  Optional<Wait> findAheadOfControlPlane() {
+    Semver plane =
+        facts
+            .controlPlane()
+            .map(found -> Semver.coerce(found.at("/spec/version").asText()))
+            .orElse(null);
+    return first(
+        group ->
+            Optional.ofNullable(Semver.coerce(group.at("/spec/template/spec/version").asText()))
+                .filter(
+                    own ->
+                        plane != null
+                            && own.getMinor() > plane.getMinor()
+                            && Reported.of(group, ROLLING_OUT).isTrue())
+                .map(
+                    own ->
+                        Wait.of(
+                                Cause.ScalingBlocked,
+                                Facts.title(group)
+                                    + " declares a newer version than the control plane")
+                            .about(group)
+                            .because(Reported.of(group, ROLLING_OUT))
+                            .then(
+                                "Upgrade the control plane, or lower this version",
+                                facts.editSourceOf(group))));
   }
 
   Optional<Wait> findActivity() {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.conditions.Fault;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,6 +23,9 @@ final class MachineWaits {
   /** A Machine repeats its provider's failures in these conditions. */
   private static final Set<String> MIRRORS =
       Set.of("InfrastructureReady", "BootstrapConfigReady", Fault.TYPE, "Ready");
+
+  /** Not every cloud reports a failed boot, and kubeadm gives up sooner than this. */
+  private static final Duration JOIN_TIME = Duration.ofMinutes(20);
 
   private static final String WHO = "{machine}";
 
@@ -117,6 +121,8 @@ final class MachineWaits {
         .or(() -> network.findMissing(machine, WHO))
         .filter(any -> lasting.isEmpty())
         .or(() -> blockedRepair(machine))
+        .or(() -> lasting.filter(wait -> wait.cause() != Cause.BootstrapFailed))
+        .or(() -> ImageWaits.find(machine, host, WHO, facts))
         .or(() -> lasting)
         .or(() -> broken(machine))
         .or(() -> failure)
@@ -179,7 +185,7 @@ final class MachineWaits {
                     .then("Repair its host, or delete the Machine", delete));
   }
 
-  private static Wait starting(ObjectNode machine, Optional<ObjectNode> host) {
+  private Wait starting(ObjectNode machine, Optional<ObjectNode> host) {
     Reported bootstrap = Reported.of(machine, "BootstrapConfigReady");
     Reported infrastructure = Reported.of(machine, "InfrastructureReady");
     String look = Facts.kubectl("describe", machine);
@@ -211,7 +217,15 @@ final class MachineWaits {
           Wait.of(Cause.NodePending, WHO + " waits for its Node to join")
               .because(Reported.of(machine, "NodeHealthy"));
     }
-    return wait.about(machine).since(Facts.created(machine)).then(Waits.BY_ITSELF, look);
+    boolean overdue =
+        wait.cause() == Cause.NodePending && infrastructure.beganBefore(now.minus(JOIN_TIME));
+    return wait.about(machine)
+        .since(Facts.created(machine))
+        .then(
+            overdue
+                ? "The Node is overdue. Read the instance's boot log, and check its image and its network"
+                : Waits.BY_ITSELF,
+            look);
   }
 
   private Wait leaving(ObjectNode machine) {

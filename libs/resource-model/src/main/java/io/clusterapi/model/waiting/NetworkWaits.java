@@ -3,7 +3,6 @@ package io.clusterapi.model.waiting;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Groups;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -36,7 +35,7 @@ final class NetworkWaits {
     this.overdue =
         unsettled.stream()
             .flatMap(machine -> findLack(machine).stream())
-            .anyMatch(lack -> beganBefore(lack, now.minus(START)));
+            .anyMatch(lack -> lack.beganBefore(now.minus(START)));
   }
 
   /** The whole cluster lacks a plug-in, so a new Machine would fare no better. */
@@ -123,13 +122,5 @@ final class NetworkWaits {
   private static Optional<Reported> findLack(ObjectNode machine) {
     return Reported.unmet(machine, "NodeReady")
         .filter(node -> node.message().contains(Phrases.NO_NETWORK));
-  }
-
-  private static boolean beganBefore(Reported condition, Instant time) {
-    try {
-      return Instant.parse(condition.since()).isBefore(time);
-    } catch (DateTimeException unknown) {
-      return false;
-    }
   }
 }

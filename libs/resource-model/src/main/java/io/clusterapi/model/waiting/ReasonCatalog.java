@@ -66,7 +66,7 @@ public final class ReasonCatalog {
         : !status.equals(Conditions.TRUE) && entry.fault();
   }
 
-  static Cause causeOf(String reason) {
+  public static Cause causeOf(String reason) {
     return find(reason).map(Entry::cause).orElse(Cause.None);
   }
 

@@ -2,6 +2,8 @@ package io.clusterapi.model.waiting;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.conditions.Conditions;
+import java.time.DateTimeException;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -37,6 +39,14 @@ record Reported(
 
   Cause cause() {
     return ReasonCatalog.causeOf(reason);
+  }
+
+  boolean beganBefore(Instant time) {
+    try {
+      return Instant.parse(since).isBefore(time);
+    } catch (DateTimeException unknown) {
+      return false;
+    }
   }
 
   boolean isTrue() {

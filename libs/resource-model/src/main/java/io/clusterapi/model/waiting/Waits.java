@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.ManagedService;
+import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.conditions.Fault;
+import io.clusterapi.model.conditions.Reconciling;
 import io.clusterapi.model.conditions.Referenced;
 import io.clusterapi.model.operations.CertificateRenewal;
 import java.time.Instant;
@@ -20,7 +22,7 @@ import java.util.stream.Stream;
  * and one problem causes others. The order of the rules leads to the first cause.
  */
 public final class Waits {
-  static final String BY_ITSELF = "It goes on by itself. If it takes too long, look closer";
+  static final String BY_ITSELF = "It continues by itself. If it takes too long, look closer";
 
   /** The usual state of these conditions is False. */
   private static final Set<String> ACTIVITIES =
@@ -176,6 +178,7 @@ public final class Waits {
   private Optional<Wait> findRest() {
     return first(
         groups::findBlocked,
+        groups::findAheadOfControlPlane,
         groups::findFailingAddOns,
         () -> findCloudTrouble().map(trouble -> trouble.toWait(facts)),
         groups::findActivity,
@@ -184,7 +187,21 @@ public final class Waits {
         this::findUnavailable,
         rollouts::findGate,
         orders::findRotation,
-        orders::findHeld);
+        orders::findHeld,
+        this::findUnfinished);
+  }
+
+  /** Only the condition Reconciling says that a cluster is as declared. */
+  private Optional<Wait> findUnfinished() {
+    return Optional.of(Reported.of(cluster, Reconciling.TYPE))
+        .filter(sum -> !sum.status().isEmpty() && !sum.status().equals(Conditions.FALSE))
+        .map(
+            sum ->
+                Wait.of(Cause.Replacing, "The cluster differs from its spec")
+                    .about(cluster)
+                    .because(sum)
+                    .then(
+                        "If this lasts, read its conditions", Facts.kubectl("describe", cluster)));
   }
 
   private Optional<Wait> findTopologyFailure() {

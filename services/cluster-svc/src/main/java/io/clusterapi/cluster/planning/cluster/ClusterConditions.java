@@ -12,6 +12,7 @@ import io.clusterapi.events.WorkloadObserved;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.model.ForeignKinds;
 import io.clusterapi.model.LeftVersions;
+import io.clusterapi.model.ManagedService;
 import io.clusterapi.model.UnservedKinds;
 import io.clusterapi.model.conditions.Aggregate;
 import io.clusterapi.model.conditions.Conditions;
@@ -23,6 +24,7 @@ import io.clusterapi.model.conditions.Summary;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterSpec;
 import io.clusterapi.model.core.ClusterStatus;
+import io.clusterapi.model.waiting.ReasonCatalog;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.time.Instant;
@@ -114,10 +116,43 @@ final class ClusterConditions {
               Fault.KIND_NOT_SERVED,
               UnservedKinds.explain(spec.controlPlaneRef.apiGroup, spec.controlPlaneRef.kind)));
     }
+    return findManagedFault(summary)
+        .or(
+            () ->
+                summary
+                    .workers()
+                    .flatMap(workers -> find(workers.getConditions(), Fault.TYPE))
+                    .map(fault -> mirrored(Fault.TYPE, fault, null)));
+  }
+
+  /**
+   * A managed control plane has no Machines to report its failures, and stays available during
+   * most.
+   */
+  private static Optional<Condition> findManagedFault(ClusterSummary summary) {
     return summary
-        .workers()
-        .flatMap(workers -> find(workers.getConditions(), Fault.TYPE))
-        .map(fault -> mirrored(Fault.TYPE, fault, null));
+        .controlPlane()
+        .filter(
+            plane ->
+                plane.getInitialized() && ManagedService.of(plane.getMeta().getKind()).isPresent())
+        .flatMap(plane -> find(plane.getConditions(), "Ready"))
+        .map(ready -> mirrored(Fault.TYPE, ready, null))
+        .filter(ready -> ReasonCatalog.isFault(ready.getStatus(), ready.getReason()))
+        .map(ready -> Fault.of(Fault.CLOUD_HAS_FAULT, ready.getMessage()));
+  }
+
+  private static Optional<String> findManagedLag(ClusterSummary summary) {
+    String running = summary.controlPlane().map(ControlPlaneObserved::getVersion).orElse("");
+    return summary
+        .controlPlaneDesired()
+        .flatMap(
+            plane ->
+                ManagedService.of(plane.getMeta().getKind())
+                    .filter(service -> service.isBehind(running, plane.getVersion()))
+                    .map(
+                        service ->
+                            "%s runs %s, %s required"
+                                .formatted(service.name(), running, plane.getVersion())));
   }
 
   private static boolean isInfrastructureUnserved(Cluster cluster, ClusterSummary summary) {
@@ -259,6 +294,9 @@ final class ClusterConditions {
         .controlPlane()
         .flatMap(control -> find(control.getConditions(), "MachinesUpToDate"))
         .map(condition -> mirrored(type, condition, ClusterReason.UpToDate))
+        .or(
+            () ->
+                findManagedLag(summary).map(lag -> Conditions.of(type, false, "NotUpToDate", lag)))
         .orElseGet(() -> workersCondition(summary, type));
   }
 

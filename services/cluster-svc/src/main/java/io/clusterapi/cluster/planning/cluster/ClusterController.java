@@ -24,7 +24,6 @@ import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.Obstacles;
 import io.clusterapi.loop.plan.ResourcePlan;
-import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.APIEndpoint;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterStatus;
@@ -73,7 +72,7 @@ public final class ClusterController implements Controller<Cluster> {
     if (cluster.getStatus() == null) {
       cluster.setStatus(new ClusterStatus());
     }
-    boolean wasAvailable = Conditions.isTrue(cluster.getStatus().conditions, "Available");
+    Milestones.Serving served = Milestones.Serving.of(cluster);
     if (!snapshot.reportsProgress()) {
       cluster.getStatus().lifecycle = null;
     }
@@ -119,7 +118,7 @@ public final class ClusterController implements Controller<Cluster> {
     ClusterConditions.update(cluster, summary, deleting ? null : memory.topology(), plan);
     ProgressConditions.update(cluster, summary, memory.topology(), snapshot.reportsProgress());
     if (snapshot.reportsProgress()) {
-      Milestones.plan(cluster, summary, wasAvailable, plan);
+      Milestones.plan(cluster, summary, served, plan);
     }
     plan.effect(new Effect.Remember(cluster, memory));
     return plan.build();

@@ -60,21 +60,29 @@ final class Milestones {
     this.life = Objects.requireNonNullElseGet(cluster.getStatus().lifecycle, ClusterLifecycle::new);
   }
 
-  /**
-   * @param wasAvailable before this plan. It counts for a Cluster that is older than its milestones
-   */
-  static void plan(
-      Cluster cluster,
-      ClusterSummary summary,
-      boolean wasAvailable,
-      ResourcePlan.Builder<Cluster> plan) {
-    new Milestones(cluster, summary, plan).follow(wasAvailable);
+  /** Whether a Cluster is available, and with how many workers. */
+  record Serving(boolean available, int workers) {
+    static Serving of(Cluster cluster) {
+      return new Serving(
+          Conditions.isTrue(cluster.getStatus().conditions, "Available"),
+          Optional.ofNullable(cluster.getStatus().workers)
+              .map(counts -> counts.availableReplicas)
+              .orElse(0));
+    }
   }
 
-  private void follow(boolean wasAvailable) {
+  /**
+   * @param before the stored state, before this plan
+   */
+  static void plan(
+      Cluster cluster, ClusterSummary summary, Serving before, ResourcePlan.Builder<Cluster> plan) {
+    new Milestones(cluster, summary, plan).follow(before);
+  }
+
+  private void follow(Serving before) {
     if (!cluster.isMarkedForDeletion()) {
       followLoss();
-      followAvailability(wasAvailable);
+      followAvailability(before);
       summary
           .controlPlane()
           .filter(plane -> plane.getInitialized() && Versions.isKnown(plane.getVersion()))
@@ -85,16 +93,33 @@ final class Milestones {
     cluster.getStatus().lifecycle = life.version == null && life.milestones == null ? null : life;
   }
 
-  private void followAvailability(boolean wasAvailable) {
+  private void followAvailability(Serving before) {
     boolean announced =
         findLatest(ClusterAvailable, ClusterUnavailable)
             .map(last -> is(last, ClusterAvailable))
-            .orElse(wasAvailable);
+            .orElse(before.available());
     if (!announced && Conditions.isTrue(conditions, "Available")) {
       add(ClusterAvailable, "the cluster is available");
-    } else if (announced && Conditions.isFalse(conditions, "Available")) {
+    } else if (announced
+        && Conditions.isFalse(conditions, "Available")
+        && hasStoppedServing(before)) {
       add(ClusterUnavailable, "the cluster is no longer available");
     }
+  }
+
+  /** New workers and a failed edit also make Available false, although nothing is lost. */
+  private boolean hasStoppedServing(Serving before) {
+    return Conditions.isFalse(conditions, PLANE)
+        || Conditions.isFalse(conditions, PROBE)
+        || (Conditions.isFalse(conditions, "WorkersAvailable")
+            && Serving.of(cluster).workers() < before.workers())
+        || Stream.ofNullable(cluster.getSpec().availabilityGates)
+            .flatMap(List::stream)
+            .anyMatch(
+                gate ->
+                    Conditions.status(conditions, gate.conditionType)
+                        .equals(
+                            "Negative".equals(gate.polarity) ? Conditions.TRUE : Conditions.FALSE));
   }
 
   private void followLoss() {
@@ -138,7 +163,9 @@ final class Milestones {
     }
     // A cloud may report no patch release while the spec names another version.
     life.version = isSame(known, running) && !running.equals(declared) ? known : running;
-    findUpgrade().ifPresent(open -> followUpgrade(open, plane, declared));
+    findLatest(UpgradeStarted, ControlPlaneUpgraded, UpgradeCompleted, UpgradeAbandoned)
+        .filter(last -> !is(last, UpgradeAbandoned) && last.toVersion != null)
+        .ifPresent(last -> followUpgrade(last, plane, declared));
     if (isUpgrading(plane)
         && isOlder(running, declared)
         && findUpgrade().filter(open -> isSame(open.toVersion, declared)).isEmpty()) {
@@ -160,7 +187,8 @@ final class Milestones {
           open.fromVersion,
           open.toVersion);
     }
-    if (summary.workers().filter(workers -> haveReached(workers, open.toVersion)).isPresent()) {
+    if (!is(open, UpgradeCompleted)
+        && summary.workers().filter(workers -> haveReached(workers, open.toVersion)).isPresent()) {
       addOfUpgrade(UpgradeCompleted, "is complete", open.fromVersion, open.toVersion);
     }
   }

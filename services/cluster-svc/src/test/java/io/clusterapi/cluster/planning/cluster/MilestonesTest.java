@@ -79,6 +79,36 @@ class MilestonesTest {
   }
 
   @Test
+  void aStepBackAfterACompletedUpgradeIsAnnouncedOnce() {
+    plane(NEW, NEW, false);
+    workers(NEW);
+    news();
+    plane(OLD, OLD, false);
+    assertThat(news()).containsExactly("UpgradeAbandoned" + BOTH);
+    assertThat(news()).isEmpty();
+  }
+
+  @Test
+  void missingWorkersAreALossOnlyIfOneHasStoppedServing() {
+    wantThreeWorkers(2);
+    assertThat(news()).isEmpty();
+    wantThreeWorkers(1);
+    assertThat(news()).containsExactly("ClusterUnavailable");
+  }
+
+  private void wantThreeWorkers(int available) {
+    world.cluster.publish(
+        WorkersObserved.newBuilder(world.cluster.view(WorkersObserved.class).orElseThrow())
+            .setWorkers(ReplicaCounts.newBuilder().setDesired(3).setAvailable(available).build())
+            .setConditions(
+                List.of(
+                    Condition.newBuilder(condition("WorkersAvailable", false, ""))
+                        .setReason("NotAvailable")
+                        .build()))
+            .build());
+  }
+
+  @Test
   void onlyMinorVersionsCountOnEks() {
     machines = 0;
     plane(NEW, "v1.34.0", true);

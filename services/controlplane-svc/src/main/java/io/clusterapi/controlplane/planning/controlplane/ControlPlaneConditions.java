@@ -29,6 +29,7 @@ import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.controlplane.KubeadmControlPlaneStatus;
 import io.clusterapi.model.controlplane.KubeadmControlPlaneStatus.LastRemediation;
 import io.clusterapi.model.core.StatusVersion;
+import io.clusterapi.model.waiting.Phrases;
 import io.clusterapi.planning.Note;
 import io.clusterapi.planning.Obstacle;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -174,7 +175,12 @@ final class ControlPlaneConditions {
     status.replicas = machines.size();
     status.readyReplicas = count("Ready");
     status.availableReplicas = count("Available");
-    status.upToDateReplicas = (int) machines.stream().filter(upToDate::test).count();
+    status.upToDateReplicas =
+        (int)
+            machines.stream()
+                .map(this::upToDate)
+                .filter(one -> one.getStatus().equals(Conditions.TRUE))
+                .count();
     Map<String, Integer> versions = new TreeMap<>(Comparator.comparing(Versions::of));
     machines.stream()
         .map(machine -> machine.observed().map(MachineObserved::getVersion).orElse(""))
@@ -218,8 +224,13 @@ final class ControlPlaneConditions {
         .condition("MachinesUpToDate", sources(machine -> List.of(upToDate(machine))));
   }
 
+  /** The control plane compares the specs. The Machine knows what its Node runs. */
   private Condition upToDate(ControlPlaneMachine machine) {
     boolean current = upToDate.test(machine);
+    String observed = Conditions.message(MachineHealth.conditions(machine), "UpToDate");
+    if (current && observed.startsWith(Phrases.OTHER_KUBELET)) {
+      return Conditions.of("UpToDate", false, "NotUpToDate", observed);
+    }
     return Conditions.of(
         "UpToDate",
         current,

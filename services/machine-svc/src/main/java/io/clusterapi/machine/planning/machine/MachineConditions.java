@@ -20,6 +20,7 @@ import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineReadinessGate;
 import io.clusterapi.model.core.MachineStatus;
 import io.clusterapi.model.runtime.InPlaceMarks;
+import io.clusterapi.model.waiting.Phrases;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.time.Instant;
@@ -249,7 +250,7 @@ public final class MachineConditions {
           "UpToDate",
           false,
           MachineReason.Updating.name(),
-          "* Node.status.nodeInfo.kubeletVersion " + running + ", " + wanted + " required");
+          Phrases.OTHER_KUBELET + running + ", " + wanted + " required");
     }
     return Conditions.of("UpToDate", true, MachineReason.UpToDate.name(), "");
   }

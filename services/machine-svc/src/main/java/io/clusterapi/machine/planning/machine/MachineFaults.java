@@ -3,10 +3,12 @@ package io.clusterapi.machine.planning.machine;
 import io.clusterapi.events.ConditionStatus;
 import io.clusterapi.events.NodeObserved;
 import io.clusterapi.machine.planning.state.Objects;
+import io.clusterapi.model.ManagedService;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.conditions.Fault;
 import io.clusterapi.model.conditions.Stalled;
 import io.clusterapi.model.core.Machine;
+import io.clusterapi.model.waiting.Phrases;
 import io.clusterapi.model.waiting.ReasonCatalog;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.Optional;
@@ -37,6 +39,7 @@ public final class MachineFaults {
                     .filter(any -> summary.node().filter(MachineFaults::isUnreported).isEmpty()))
         .or(() -> unmet(machine, "HealthCheckSucceeded"))
         .map(cause -> Fault.of(cause.getReason(), cause.getMessage()))
+        .or(() -> findVersionMismatch(machine))
         .or(
             () ->
                 host.filter(any -> MachineConditions.isHostUnserved(machine, summary))
@@ -45,6 +48,22 @@ public final class MachineFaults {
                             bootstrap.filter(
                                 any -> MachineConditions.isBootstrapUnserved(machine, summary)))
                     .map(cause -> Fault.of(Fault.KIND_NOT_SERVED, cause.getMessage())));
+  }
+
+  /** Waiting changes a kubelet's version only where an extension or a cloud upgrades in place. */
+  private static Optional<Condition> findVersionMismatch(Machine machine) {
+    return unmet(machine, "UpToDate")
+        .filter(outdated -> outdated.getMessage().startsWith(Phrases.OTHER_KUBELET))
+        .filter(
+            any -> ManagedService.findBooting(machine.getSpec().infrastructureRef.kind).isEmpty())
+        .map(
+            any ->
+                Fault.of(
+                    Fault.VERSION_MISMATCH,
+                    "Its image has kubelet %s, but %s is declared"
+                        .formatted(
+                            machine.getStatus().nodeInfo.getKubeletVersion(),
+                            machine.getSpec().version)));
   }
 
   /** Whether the Machine's fault is a refusal of its host as it is declared. */

@@ -235,7 +235,12 @@ public final class WorkersSummary implements ClusterPlanner {
             null,
             now);
     next = Conditions.set(next, available(owners), null, now);
-    next = Fault.set(next, MachineFaults.among(controlPlane.and(workers)), null, now);
+    next =
+        Fault.set(
+            next,
+            MachineFaults.among(controlPlane.and(workers)).or(() -> findOwnFault(owners)),
+            null,
+            now);
     next = Stalled.set(next, MachineFaults.stallAmong(workers), null, now);
     return Conditions.setAll(
         next,
@@ -246,6 +251,25 @@ public final class WorkersSummary implements ClusterPlanner {
             SetConditions.remediating(controlPlane.and(workers), "their owner")),
         null,
         now);
+  }
+
+  /** A pool can fail although all its Machines work. */
+  private static Optional<Condition> findOwnFault(List<Source> owners) {
+    return owners.stream()
+        .flatMap(
+            owner ->
+                Conditions.get(owner.conditions(), Fault.TYPE)
+                    .filter(
+                        fault ->
+                            !List.of(Fault.MACHINE_HAS_FAULT, Fault.KIND_NOT_SERVED)
+                                .contains(fault.getReason()))
+                    .map(
+                        fault ->
+                            Fault.of(
+                                Fault.CLOUD_HAS_FAULT,
+                                owner.kind() + " " + owner.name() + ": " + fault.getMessage()))
+                    .stream())
+        .findFirst();
   }
 
   private static Condition available(List<Source> owners) {
