@@ -21,6 +21,7 @@ public final class PlannerAnnotations {
           RolloutAnnotations.ROTATION,
           RolloutAnnotations.ROTATION_AT_WORK,
           StageMember.ANNOTATION,
+          NotCreated.ANNOTATION,
           InPlaceMarks.UPDATER,
           EtcdRestore.SNAPSHOT_TIME,
           EtcdRestore.VERSION,

@@ -120,10 +120,15 @@ public abstract class ClusterMemberController<O extends HasMetadata, C> implemen
           Note.of(
               LifecycleReason.FinalizerAdded, "The provider takes charge of its cloud resources"));
     }
+    PartGraph graph = graph(scope, cluster);
     PartPlan plan =
-        graph(scope, cluster)
-            .plan(desired(scope.memory().asMarked(object), cluster, scope.snapshot()));
+        graph.plan(
+            FailedCreation.desired(
+                object,
+                graph,
+                known -> desired(scope.memory().asMarked(object), cluster, scope.snapshot())));
     carryOut(plan, scope);
+    FailedCreation.mark(object, FailedCreation.find(object, plan.parts(), part -> true, false));
     return plan.problems().stream()
         .findFirst()
         .map(

@@ -20,6 +20,7 @@ import io.clusterapi.provider.part.PartGraph;
 import io.clusterapi.provider.part.PartOwner;
 import io.clusterapi.provider.part.PartPlan;
 import io.clusterapi.provider.part.PartSituation;
+import io.clusterapi.provider.part.PartState;
 import io.clusterapi.provider.part.Parts;
 import io.clusterapi.provider.part.RefusedCredentials;
 import io.clusterapi.provider.part.Sighting;
@@ -60,6 +61,16 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
   /** The name by which Kubernetes' cloud controllers mark the cluster's resources. */
   protected String nameInCloud(C object, ClusterSnapshot snapshot) {
     return snapshot.cluster();
+  }
+
+  /** Whether most immutable fields describe this part. */
+  protected boolean isMain(PartState part) {
+    return true;
+  }
+
+  /** Whether it waits for another object whose creation has failed. */
+  protected boolean followsFailure(ClusterSnapshot snapshot) {
+    return false;
   }
 
   /** When a part must be renewed although nothing has changed. */
@@ -171,6 +182,9 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
             .map(why -> new Refusal(resourcesCondition().orElseThrow(), Redeclaration.REASON, why))
             .or(() -> refusal(object, graph.parts(), snapshot));
     if (refusal.isPresent()) {
+      FailedCreation.mark(
+          object,
+          FailedCreation.find(object, graph.parts(), this::isMain, start.refusal().isEmpty()));
       reportRefusal(object, refusal.get(), snapshot);
       return plan.build();
     }
@@ -188,8 +202,13 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
             .orElse(TemplateCapacities.Plan.NOTHING);
     plan.effects(capacities.updates());
     DesiredParts desired =
-        desired(start.parts().asMarked(object), cluster, graph.parts(), snapshot);
+        FailedCreation.desired(
+            object,
+            graph,
+            known -> desired(start.parts().asMarked(object), cluster, known, snapshot));
     PartPlan parts = graph.plan(desired, capacities.lookups());
+    FailedCreation.mark(
+        object, FailedCreation.find(object, parts.parts(), this::isMain, followsFailure(snapshot)));
     plan.effect(new Effect.Remember(object, parts.parts())).effects(parts.effects());
     parts.wakeAt().ifPresent(plan::wakeAt);
     nextRenewal(parts.parts(), snapshot.now()).ifPresent(plan::wakeAt);

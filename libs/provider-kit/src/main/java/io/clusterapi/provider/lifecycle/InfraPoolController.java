@@ -15,6 +15,7 @@ import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.PlanningScope;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.model.Kinds;
+import io.clusterapi.model.NotCreated;
 import io.clusterapi.model.rollout.PoolSettings;
 import io.clusterapi.model.rollout.PoolTerms;
 import io.clusterapi.model.rollout.ReplacingFields;
@@ -25,6 +26,7 @@ import io.clusterapi.provider.part.PartGraph;
 import io.clusterapi.provider.part.PartOwner;
 import io.clusterapi.provider.part.PartPlan;
 import io.clusterapi.provider.part.PartSituation;
+import io.clusterapi.provider.part.PartState;
 import io.clusterapi.provider.part.Parts;
 import io.clusterapi.provider.part.Sighting;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -124,6 +126,21 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
     return false;
   }
 
+  /** Whether most immutable fields describe this part. */
+  protected boolean isMain(PartState part) {
+    return true;
+  }
+
+  /** The cluster's part whose creation may include the group. */
+  protected Optional<PartState> findCreator(Parts clusterParts) {
+    return Optional.empty();
+  }
+
+  /** The group's name in the cloud, if its user can choose it. */
+  protected Optional<String> nameInCloud(P object, ClusterSnapshot snapshot) {
+    return Optional.empty();
+  }
+
   /** An obstacle that is no failure of the pool's parts. */
   protected Optional<Obstacle> findWait(P object, PoolContext<C> context, Parts parts) {
     return Optional.empty();
@@ -171,7 +188,9 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
                               "MachinePool %s is being deleted",
                               request.getMeta().getName())));
                 } else {
-                  show(scope, build(scope, request));
+                  Optional<Obstacle> obstacle = build(scope, request);
+                  FailedCreation.mark(object, findNotCreated(scope, obstacle));
+                  show(scope, obstacle);
                 }
               });
     }
@@ -224,7 +243,9 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
                   ? known
                   : known.withSettings(null)));
     }
-    Optional<String> refusal = refusal(permitted(scope), context, scope.memory(), snapshot);
+    Optional<String> refusal =
+        findNamesake(object, snapshot)
+            .or(() -> refusal(permitted(scope), context, scope.memory(), snapshot));
     if (refusal.isPresent()) {
       return Optional.of(new Obstacle(InfraMachineController.NOT_PERMITTED, refusal.get(), true));
     }
@@ -236,7 +257,8 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
     }
     PartGraph graph = graph(scope, cluster.get());
     P marked = scope.memory().asMarked(permitted(scope));
-    PartPlan plan = graph.plan(desired(marked, context, graph.parts()));
+    PartPlan plan =
+        graph.plan(FailedCreation.desired(object, graph, parts -> desired(marked, context, parts)));
     carryOut(plan, scope);
     return plan.problems().stream()
         .findFirst()
@@ -257,6 +279,55 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
                     ? Optional.empty()
                     : Optional.of(
                         new Obstacle("Provisioning", "The group is being created", false)));
+  }
+
+  /** A new pool waits while another has its name in the cloud. */
+  private Optional<String> findNamesake(P object, ClusterSnapshot snapshot) {
+    Optional<String> name =
+        Marks.hasFinalizer(object, finalizer()) ? Optional.empty() : nameInCloud(object, snapshot);
+    return name.stream()
+        .flatMap(any -> snapshot.all(type()).stream())
+        .filter(
+            other ->
+                Marks.hasFinalizer(other, finalizer()) && nameInCloud(other, snapshot).equals(name))
+        .flatMap(other -> Marks.owner(other, OWNER).stream())
+        .findFirst()
+        .map(
+            owner ->
+                "The pool %s belongs to MachinePool %s. Choose another name, or delete that MachinePool with its nodes: this pool then starts"
+                    .formatted(name.get(), owner.getName()));
+  }
+
+  private Optional<NotCreated> findNotCreated(
+      PlanningScope<P, Parts> scope, Optional<Obstacle> obstacle) {
+    Optional<C> cluster = infrastructure(scope.snapshot());
+    boolean blocked =
+        cluster.filter(FailedCreation::isMarked).isPresent()
+            || obstacle
+                .filter(one -> one.reason().equals(InfraMachineController.NOT_PERMITTED))
+                .isPresent();
+    Optional<NotCreated> own =
+        FailedCreation.find(scope.object(), scope.memory(), this::isMain, blocked);
+    if (own.isEmpty()
+        || !scope.memory().empty()
+        || !Marks.hasFinalizer(scope.object(), finalizer())) {
+      return own;
+    }
+    Optional<PartState> creator =
+        cluster
+            .flatMap(found -> scope.snapshot().memory(found, Parts.class))
+            .flatMap(this::findCreator)
+            .filter(PartState::mayBeCreated);
+    if (creator.isEmpty()) {
+      return own;
+    }
+    if (creator.get().id() != null) {
+      return Optional.empty();
+    }
+    // The first corrected pool of a file restarts the creation, and the others must still pass.
+    // The outcome of that call need not change any object.
+    scope.wakeAfter(Duration.ofSeconds(2));
+    return Optional.of(NotCreated.Main);
   }
 
   private void remove(PlanningScope<P, Parts> scope) {
@@ -434,7 +505,8 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
       return refersTo(request, object);
     }
     if (change instanceof HasMetadata) {
-      return clusterType().isInstance(change)
+      return (type().isInstance(change) && FailedCreation.isMarked(object))
+          || clusterType().isInstance(change)
           || !Kinds.of(((HasMetadata) change).getClass()).namespaced();
     }
     return !(change instanceof MachineDesired

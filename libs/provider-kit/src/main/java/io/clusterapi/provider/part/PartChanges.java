@@ -36,6 +36,9 @@ final class PartChanges {
   /** The upper bound of pauses. A longer one was computed before a clock was set back. */
   static final Duration LONGEST_PAUSE = Duration.ofMinutes(16);
 
+  private static final Set<String> ACCOUNT_PROBLEMS =
+      Set.of(AccountRecord.MISMATCH, "CredentialsRefused", "CredentialsNotFound", "Unauthorized");
+
   private final PartSituation situation;
   private final Map<String, PartState> parts;
   private final List<Effect> effects;
@@ -110,7 +113,7 @@ final class PartChanges {
   private boolean waitsForReplacedAccount(OperationState operation) {
     return operation
             .problem()
-            .filter(problem -> problem.reason().equals(AccountRecord.MISMATCH))
+            .filter(problem -> ACCOUNT_PROBLEMS.contains(problem.reason()))
             .isPresent()
         && !read(operation.intent().request(), PartRequest.class)
             .account()

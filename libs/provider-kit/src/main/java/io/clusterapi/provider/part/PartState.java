@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.clusterapi.provider.part.PartPhase.Cause;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -65,6 +66,10 @@ public record PartState(
 
   /** Attribute of a part whose true parameters are lost. No operation changes it before its end. */
   public static final String AS_FOUND = "asFound";
+
+  /** The reasons by which a cloud says that a call has created nothing. */
+  private static final Set<String> REJECTIONS =
+      Set.of("InvalidRequest", "QuotaExceeded", "InsufficientCapacity");
 
   public PartState {
     attributes = attributes == null ? Map.of() : new TreeMap<>(attributes);
@@ -167,6 +172,30 @@ public record PartState(
     return phase == PartPhase.ABSENT ? attributes.get(LOST) : id;
   }
 
+  /** Whether the cloud has rejected its creation, or its lookup has failed. */
+  public boolean rejected() {
+    return id == null
+        && reason != null
+        && (adopted ? !reason.equals("Throttled") : REJECTIONS.contains(reason));
+  }
+
+  /** Whether the provider has created it, or a call may be doing so. */
+  public boolean mayBeCreated() {
+    return !adopted && (missed() || (exists() && !rejected()));
+  }
+
+  /** A lookup without its result. */
+  PartState forgotten() {
+    return edit()
+        .phase(PartPhase.ABSENT)
+        .id(null)
+        .operation(null)
+        .replaceAttributes(Map.of())
+        .failures(0, 0)
+        .problem(null, null)
+        .state();
+  }
+
   boolean leaving() {
     return phase == PartPhase.DELETING || phase == PartPhase.TERMINATING;
   }
@@ -188,7 +217,12 @@ public record PartState(
 
   /** Replaces the current attempt, whose outcome is unknown, by one with other parameters. */
   PartState superseded(String operationId, String newParameters, Map<String, String> newInputs) {
-    return edit().applying(newParameters, newInputs).operation(operationId).uncertain(true).state();
+    return edit()
+        .applying(newParameters, newInputs)
+        .operation(operationId)
+        .uncertain(true)
+        .problem(null, null)
+        .state();
   }
 
   PartState updating(String operationId, String newParameters, Map<String, String> newInputs) {

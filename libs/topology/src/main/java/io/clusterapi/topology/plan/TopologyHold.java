@@ -4,6 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.ForeignKinds;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.conditions.Fault;
+import io.clusterapi.model.conditions.Stalled;
 import io.clusterapi.model.rollout.ClusterRollout;
 import io.clusterapi.model.rollout.PublishedFacts;
 import io.clusterapi.model.rollout.ReplacingFields;
@@ -13,6 +16,7 @@ import io.clusterapi.planning.Arbiter;
 import io.clusterapi.planning.Obstacle;
 import io.clusterapi.topology.extension.Hook;
 import io.clusterapi.topology.extension.HookCall;
+import io.fabric8.kubernetes.api.model.Condition;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -50,6 +54,22 @@ public final class TopologyHold {
       return PartRollout.PREFIX + fingerprint(desired);
     }
 
+    /** Whether it has failed before anything ran, so that a hold would protect nothing. */
+    boolean isCorrection() {
+      List<Condition> conditions = Conditions.read(stored);
+      if (!isWorkers(stored)) {
+        return Conditions.isFalse(conditions, "Initialized")
+            && Conditions.has(conditions, Fault.TYPE);
+      }
+      boolean failed =
+          stored.path("kind").asText().equals("MachinePool")
+              ? Conditions.has(conditions, Fault.TYPE)
+              : Conditions.isTrue(conditions, Stalled.TYPE);
+      return failed
+          && stored.at("/status/versions").isEmpty()
+          && version(stored).equals(version(owner()));
+    }
+
     /** Whether it names another version or template. */
     boolean isRepointed() {
       return ReplacingFields.references(stored).stream()
@@ -78,7 +98,10 @@ public final class TopologyHold {
     this.stored = stored;
     this.parts = findParts(last, stored);
     this.changed =
-        parts.stream().filter(part -> part.isRepointed() || isEdited(part, previews)).toList();
+        parts.stream()
+            .filter(part -> part.isRepointed() || isEdited(part, previews))
+            .filter(part -> !part.isCorrection())
+            .toList();
     this.admitted = changed.stream().map(Part::token).allMatch(state.admitted()::contains);
     // The owners keep to the window on the way back too, but can then drop Machines that never
     // started.

@@ -171,4 +171,9 @@ public final class EksControlPlaneController
   public boolean isAffectedBy(AWSManagedControlPlane plane, Object change) {
     return !(change instanceof NodeadmConfig) && super.isAffectedBy(plane, change);
   }
+
+  @Override
+  protected boolean isMain(PartState part) {
+    return part.key().equals(EksKinds.KEY_CLUSTER);
+  }
 }

@@ -23,6 +23,7 @@ import io.clusterapi.provider.lifecycle.InfraPoolController;
 import io.clusterapi.provider.lifecycle.V1Beta1Conditions;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.DesiredParts;
+import io.clusterapi.provider.part.PartState;
 import io.clusterapi.provider.part.Parts;
 import io.fabric8.kubernetes.model.annotation.Group;
 import java.time.Instant;
@@ -188,5 +189,15 @@ public final class NodeGroupController
               status.replicas = state.nodes().size();
             });
     status.conditions = V1Beta1Conditions.ofObstacle(status.conditions, GROUP_READY, obstacle, now);
+  }
+
+  @Override
+  protected boolean isMain(PartState part) {
+    return part.key().equals(NodeGroupParams.KEY);
+  }
+
+  @Override
+  protected Optional<String> nameInCloud(AWSManagedMachinePool pool, ClusterSnapshot snapshot) {
+    return Optional.ofNullable(pool.getSpec().eksNodegroupName);
   }
 }

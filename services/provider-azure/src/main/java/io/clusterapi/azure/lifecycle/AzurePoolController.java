@@ -19,6 +19,7 @@ import io.clusterapi.provider.lifecycle.V1Beta1Conditions;
 import io.clusterapi.provider.lifecycle.V1Beta1Conditions.Severity;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.DesiredParts;
+import io.clusterapi.provider.part.PartState;
 import io.clusterapi.provider.part.Parts;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import java.time.Instant;
@@ -202,5 +203,10 @@ public final class AzurePoolController extends InfraPoolController<AzureMachineP
     status.version = member.version();
     status.latestModelApplied = !member.outdated();
     return status;
+  }
+
+  @Override
+  protected boolean isMain(PartState part) {
+    return part.key().equals(ScaleSet.KEY);
   }
 }

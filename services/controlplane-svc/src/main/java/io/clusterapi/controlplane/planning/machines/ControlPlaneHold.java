@@ -42,6 +42,17 @@ public final class ControlPlaneHold {
       List<ControlPlaneMachine> machines,
       RunningSpec running,
       UpToDate declared) {
+    if (!ControlPlaneSpecs.isInitialized(controlPlane)
+        && machines.stream().allMatch(machine -> machine.nodeName().isEmpty())) {
+      // Nothing runs that a hold could protect.
+      return new RolloutGate.Facts(
+          Distance.STARTING,
+          ReplacingFields.fingerprint(controlPlane),
+          null,
+          0,
+          null,
+          running.version());
+    }
     boolean apart = RolloutGate.findRotation(controlPlane).isPresent();
     UpToDate edits =
         declared.only(

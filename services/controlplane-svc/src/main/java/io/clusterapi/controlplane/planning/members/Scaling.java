@@ -72,6 +72,8 @@ public final class Scaling {
       scope.block("waiting for the cluster's certificates");
     } else if (scope.machines().isEmpty()) {
       init(scope);
+    } else if (SupersededMachines.deleteFailed(scope)) {
+      scope.block("a Machine that could not start is replaced first");
     } else if (InPlaceUpdates.isUnderWay(scope)) {
       scope.block("waiting for the update in place of a Machine");
     } else if (scope.initialized()) {

@@ -7,8 +7,8 @@ import io.clusterapi.controlplane.planning.cluster.Metadata;
 import io.clusterapi.controlplane.planning.cluster.Versions;
 import io.clusterapi.controlplane.planning.machines.ControlPlaneScope;
 import io.clusterapi.controlplane.planning.machines.MachineRequests;
-import io.clusterapi.controlplane.planning.machines.UpToDate;
 import io.clusterapi.controlplane.planning.members.Scaling;
+import io.clusterapi.controlplane.planning.members.SupersededMachines;
 import io.clusterapi.controlplane.planning.snapshot.EtcdSnapshots;
 import io.clusterapi.controlplane.planning.state.ControlPlaneMachine;
 import io.clusterapi.controlplane.planning.state.RestoreMemory;
@@ -69,22 +69,13 @@ public final class Rebuild {
     } else if (progress.machine() == null && scope.machines().isEmpty()) {
       MachineRequests.create(true, Scaling.failureDomain(scope), because, scope);
     } else if (progress.phase() == Phase.Booting) {
-      deleteOutdatedWithoutHost(scope);
-    }
-  }
-
-  /**
-   * A Machine whose template is missing or broken waits for ever. Its successor gets the new one.
-   */
-  private static void deleteOutdatedWithoutHost(ControlPlaneScope scope) {
-    String wanted = UpToDate.wantedTemplate(scope.permitted());
-    Note because =
-        new Note(ControlPlaneReason.Restoring, "the Machine has no host, and an outdated template");
-    for (ControlPlaneMachine machine : scope.machines()) {
-      if (machine.awaitsHost()
-          && UpToDate.template(machine).filter(used -> !used.equals(wanted)).isPresent()) {
-        MachineRequests.removeHook(machine, because, scope);
-        MachineRequests.delete(machine, because, scope);
+      Note outdated =
+          new Note(
+              ControlPlaneReason.Restoring, "the Machine has no instance, and an outdated spec");
+      for (ControlPlaneMachine machine :
+          SupersededMachines.find(scope).filter(ControlPlaneMachine::awaitsHost).toList()) {
+        MachineRequests.removeHook(machine, outdated, scope);
+        MachineRequests.delete(machine, outdated, scope);
       }
     }
   }

@@ -174,7 +174,8 @@ final class DeploymentHold {
   private RolloutGate.Facts factsWithoutRotation() {
     // With OnDelete, the user replaces the Machines once the new set exists.
     boolean byHand = current.isPresent() && RolloutPlanner.isOnDelete(deployment);
-    List<MachineSet> old = byHand ? List.of() : oldSets();
+    List<MachineSet> old =
+        byHand ? List.of() : oldSets().stream().filter(set -> !isCorrected(set)).toList();
     int machines = countMachines(old);
     boolean outdated =
         old.stream().anyMatch(set -> current.isEmpty() || replicas.get(name(set)) > 0);
@@ -276,6 +277,12 @@ final class DeploymentHold {
     int taken = Math.max(0, Math.min(most, replicas.get(name(set))));
     replicas.merge(name(set), -taken, Integer::sum);
     return taken;
+  }
+
+  /** No hold protects a set without instances. A new version still needs its permit. */
+  private boolean isCorrected(MachineSet set) {
+    return RolloutPlanner.isRejected(set, Machines.of(snapshot))
+        && findNewVersion(List.of(set)) == null;
   }
 
   private boolean canJoin(MachineSet set) {

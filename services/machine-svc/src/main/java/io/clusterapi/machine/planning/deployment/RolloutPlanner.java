@@ -6,6 +6,8 @@ import io.clusterapi.machine.planning.state.Amounts;
 import io.clusterapi.machine.planning.state.Deployments;
 import io.clusterapi.machine.planning.state.MachineReason;
 import io.clusterapi.machine.planning.state.Objects;
+import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.conditions.Stalled;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachineDeploymentSpec;
 import io.clusterapi.model.core.MachineSet;
@@ -49,6 +51,12 @@ final class RolloutPlanner {
             .toList();
     Map<String, Integer> wanted = new LinkedHashMap<>();
     Map<String, Note> notes = new LinkedHashMap<>();
+    old.stream()
+        .filter(set -> isRejected(set, machines))
+        .forEach(set -> scale(set, 0, wanted, notes, "the cloud has rejected its Machines"));
+    if (!wanted.isEmpty()) {
+      return new Scaling(wanted, notes);
+    }
     // A deleted set wants no Machines, but its hosts count until they are shut down.
     int leaving =
         sets.stream().filter(Objects::isDeleting).mapToInt(RolloutPlanner::statusReplicas).sum();
@@ -236,5 +244,12 @@ final class RolloutPlanner {
   /** The set's status may be a round behind its Machines. */
   private static int countAvailable(MachineSet set, Machines machines) {
     return machines.controlledBy(set).staying().count(MachineTraits::isAvailable);
+  }
+
+  /** Whether the set has no instance because the cloud rejects its template. */
+  static boolean isRejected(MachineSet set, Machines machines) {
+    Machines own = machines.controlledBy(set);
+    return !own.any(MachineTraits::hasHost)
+        && own.any(machine -> Conditions.isTrue(machine.conditions(), Stalled.TYPE));
   }
 }

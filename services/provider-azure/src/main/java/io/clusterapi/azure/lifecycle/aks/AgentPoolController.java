@@ -27,6 +27,7 @@ import io.clusterapi.provider.managed.ManagedKind;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.DesiredParts;
 import io.clusterapi.provider.part.PartPhase;
+import io.clusterapi.provider.part.PartState;
 import io.clusterapi.provider.part.Parts;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.model.annotation.Group;
@@ -76,6 +77,16 @@ public final class AgentPoolController<P extends HasMetadata, C extends HasMetad
   @Override
   protected boolean mayComeWithCluster() {
     return true;
+  }
+
+  @Override
+  protected Optional<PartState> findCreator(Parts clusterParts) {
+    return clusterParts.part(AksParams.KEY_CLUSTER);
+  }
+
+  @Override
+  protected Optional<String> nameInCloud(P pool, ClusterSnapshot snapshot) {
+    return DeclaredPool.of(pool, adapter, snapshot).map(DeclaredPool::name);
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.clusterapi.azure.lifecycle.aks;
 
+import io.clusterapi.azure.planning.ArmType;
+import io.clusterapi.azure.planning.aks.AksParams;
 import io.clusterapi.azure.planning.aks.Declaration;
 import io.clusterapi.azure.planning.aks.EmbeddedParts;
 import io.clusterapi.azure.planning.aks.Hindrance;
@@ -14,6 +16,7 @@ import io.clusterapi.provider.managed.ManagedKind;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.DesiredParts;
 import io.clusterapi.provider.part.PartPlan;
+import io.clusterapi.provider.part.PartState;
 import io.clusterapi.provider.part.Parts;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
@@ -143,5 +146,10 @@ public final class AksClusterController<C extends HasMetadata, P extends HasMeta
                         "Waiting for the deletion of %s %s"
                             .formatted(plane.getKind(), plane.getMetadata().getName()))
                 .orElse(waitingFor));
+  }
+
+  @Override
+  protected boolean isMain(PartState part) {
+    return !part.kind().equals(AksParams.partKind(ArmType.GROUP));
   }
 }

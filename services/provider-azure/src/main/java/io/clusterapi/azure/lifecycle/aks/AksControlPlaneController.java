@@ -12,6 +12,7 @@ import io.clusterapi.events.PoolInstancesDesired;
 import io.clusterapi.events.PoolInstancesObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.infrastructure.azure.AzureMachine;
+import io.clusterapi.provider.lifecycle.FailedCreation;
 import io.clusterapi.provider.lifecycle.InfraContract;
 import io.clusterapi.provider.lifecycle.V1Beta1Conditions;
 import io.clusterapi.provider.managed.KubeconfigRenewal;
@@ -124,6 +125,7 @@ public final class AksControlPlaneController<P extends HasMetadata>
     AksCluster aks = family.describe(plane, plan.parts(), snapshot);
     EmbeddedParts embedded = embedded(aks, adapter.version(plane), cluster, snapshot);
     List<Hindrance> hindrances = new ArrayList<>(embedded.hindrances());
+    hindrances.replaceAll(found -> family.firstPools().withPoolNames(found, snapshot));
     hindrances.addAll(new KubeconfigParts(aks, snapshot.cluster()).hindrances());
     boolean serves = aks.id().isPresent() && plan.parts().ready(KubeconfigRenewal.KEY).isPresent();
     adapter.report(
@@ -171,5 +173,15 @@ public final class AksControlPlaneController<P extends HasMetadata>
         || change instanceof PoolInstancesDesired
         || change instanceof PoolInstancesObserved
         || super.isAffectedBy(plane, change);
+  }
+
+  @Override
+  protected boolean isMain(PartState part) {
+    return part.key().equals(AksParams.KEY_CLUSTER);
+  }
+
+  @Override
+  protected boolean followsFailure(ClusterSnapshot snapshot) {
+    return snapshot.all(family.cluster().type()).stream().anyMatch(FailedCreation::isMarked);
   }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.azure.planning.aks.AgentPool;
 import io.clusterapi.azure.planning.aks.AgentPoolState;
 import io.clusterapi.azure.planning.aks.AksCluster;
+import io.clusterapi.azure.planning.aks.Hindrance;
 import io.clusterapi.azure.planning.aks.References;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.provider.lifecycle.Marks;
@@ -68,5 +69,29 @@ public record FirstPools(PoolAdapter<?> adapter) {
                                     pool.name(), running, AgentPool.MOST_MINORS_BEHIND, version))
                     .stream())
         .findFirst();
+  }
+
+  /** Azure names a size that it rejects, but not the pools that have it. */
+  Hindrance withPoolNames(Hindrance hindrance, ClusterSnapshot snapshot) {
+    if (!hindrance.failure()) {
+      return hindrance;
+    }
+    List<String> words = List.of(hindrance.message().split("[^\\w-]+"));
+    List<String> names =
+        DeclaredPool.all(adapter, snapshot).stream()
+            .filter(
+                pool ->
+                    words.stream()
+                        .anyMatch(pool.resource().spec().path("vmSize").asText()::equalsIgnoreCase))
+            .map(pool -> pool.object().getMetadata().getName())
+            .toList();
+    return names.isEmpty()
+        ? hindrance
+        : new Hindrance(
+            hindrance.reason(),
+            "%s. The size is declared in %s %s"
+                .formatted(
+                    hindrance.message(), adapter.type().getSimpleName(), String.join(", ", names)),
+            true);
   }
 }

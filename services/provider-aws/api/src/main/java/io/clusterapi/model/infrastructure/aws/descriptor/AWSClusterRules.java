@@ -3,6 +3,7 @@ package io.clusterapi.model.infrastructure.aws.descriptor;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Groups;
+import io.clusterapi.model.NotCreated;
 import io.clusterapi.model.admission.ChangedPaths;
 import io.clusterapi.model.admission.Problems;
 import io.clusterapi.model.admission.Rules;
@@ -56,11 +57,13 @@ final class AWSClusterRules implements Rules {
   }
 
   private static void update(ObjectNode object, ObjectNode old, Problems problems) {
-    ChangedPaths.refuse(object, old, "spec.region", problems);
+    if (NotCreated.mayHaveAny(old)) {
+      ChangedPaths.refuse(object, old, "spec.region", problems);
+    }
     if (endpointSet(old)) {
       ChangedPaths.refuse(object, old, "spec.controlPlaneEndpoint", problems);
     }
-    if (!Trees.text(old, "spec.network.vpc.id").isEmpty()) {
+    if (NotCreated.mayHaveAny(old) && !Trees.text(old, "spec.network.vpc.id").isEmpty()) {
       ChangedPaths.refuse(object, old, "spec.network.vpc.id", problems);
     }
     if (old.path("spec").has("identityRef") && !object.path("spec").has("identityRef")) {
@@ -98,7 +101,7 @@ final class AWSClusterRules implements Rules {
       ObjectNode object, ObjectNode old, String path, Problems problems) {
     JsonNode before = Trees.at(old, path);
     JsonNode after = Trees.at(object, path);
-    if (before.isMissingNode() || after.isMissingNode()) {
+    if (before.isMissingNode() || after.isMissingNode() || !NotCreated.mayHaveAny(old)) {
       return;
     }
     String typeBefore = before.path("loadBalancerType").asText("classic");

@@ -2,6 +2,7 @@ package io.clusterapi.model.infrastructure.aws.descriptor;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.NotCreated;
 import io.clusterapi.model.admission.ChangedPaths;
 import io.clusterapi.model.admission.Problems;
 import io.clusterapi.model.admission.Rules;
@@ -48,9 +49,12 @@ final class AWSFargateProfileRules implements Rules {
             "spec.selectors[" + i + "].namespace", "EKS needs a namespace in each selector");
       }
     }
-    existing.ifPresent(
-        old ->
-            List.of("clusterName", "profileName", "subnetIDs", "roleName", "selectors")
-                .forEach(field -> ChangedPaths.refuse(object, old, "spec." + field, problems)));
+    existing.ifPresent(old -> ChangedPaths.refuse(object, old, "spec.clusterName", problems));
+    existing
+        .filter(NotCreated::mayHaveAny)
+        .ifPresent(
+            old ->
+                List.of("profileName", "subnetIDs", "roleName", "selectors")
+                    .forEach(field -> ChangedPaths.refuse(object, old, "spec." + field, problems)));
   }
 }

@@ -2,6 +2,7 @@ package io.clusterapi.model.infrastructure.aws.descriptor;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.NotCreated;
 import io.clusterapi.model.admission.ChangedPaths;
 import io.clusterapi.model.admission.Problems;
 import io.clusterapi.model.admission.Rules;
@@ -57,20 +58,17 @@ final class AWSManagedControlPlaneRules implements Rules {
   }
 
   private static void checkUpdate(ObjectNode object, ObjectNode old, Problems problems) {
-    for (String field :
-        List.of(
-            NAME,
-            "spec.region",
-            "spec.roleName",
-            "spec.bootstrapSelfManagedAddons",
-            "spec.restrictPrivateSubnets")) {
-      ChangedPaths.refuse(object, old, field, problems);
+    if (NotCreated.mayHaveAny(old)) {
+      List.of(NAME, "spec.region")
+          .forEach(field -> ChangedPaths.refuse(object, old, field, problems));
+      keepOnceSet(object, old, "spec.network.vpc.id", problems);
     }
-    for (String field : List.of("spec.network.vpc.id", "spec.encryptionConfig.provider")) {
-      if (!Trees.text(old, field).isEmpty()) {
-        ChangedPaths.refuse(object, old, field, problems);
-      }
+    if (NotCreated.mayHaveMain(old)) {
+      List.of("spec.bootstrapSelfManagedAddons", "spec.restrictPrivateSubnets")
+          .forEach(field -> ChangedPaths.refuse(object, old, field, problems));
+      keepOnceSet(object, old, "spec.encryptionConfig.provider", problems);
     }
+    EksMemberRules.keepRole(object, old, problems);
     if (Trees.at(old, "spec.network.vpc").has("ipv6")
         != Trees.at(object, "spec.network.vpc").has("ipv6")) {
       problems.forbidden(
@@ -161,5 +159,12 @@ final class AWSManagedControlPlaneRules implements Rules {
 
   private static int modeRank(ObjectNode object) {
     return MODES.indexOf(Trees.at(object, MODE).asText(MODES.get(0)));
+  }
+
+  private static void keepOnceSet(
+      ObjectNode object, ObjectNode old, String field, Problems problems) {
+    if (!Trees.text(old, field).isEmpty()) {
+      ChangedPaths.refuse(object, old, field, problems);
+    }
   }
 }

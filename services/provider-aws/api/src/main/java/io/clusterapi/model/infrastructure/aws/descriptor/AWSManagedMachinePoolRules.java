@@ -2,6 +2,7 @@ package io.clusterapi.model.infrastructure.aws.descriptor;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.NotCreated;
 import io.clusterapi.model.admission.ChangedPaths;
 import io.clusterapi.model.admission.Problems;
 import io.clusterapi.model.admission.Rules;
@@ -25,7 +26,6 @@ final class AWSManagedMachinePoolRules implements Rules {
           "subnetIDs",
           "availabilityZones",
           "availabilityZoneSubnetType",
-          "roleName",
           "diskSize",
           "amiType",
           "instanceType",
@@ -128,6 +128,10 @@ final class AWSManagedMachinePoolRules implements Rules {
 
   private static void checkUpdate(ObjectNode object, ObjectNode old, Problems problems) {
     EksMemberRules.refuseFirstPolicy(object, old, problems);
+    EksMemberRules.keepRole(object, old, problems);
+    if (!NotCreated.mayHaveMain(old)) {
+      return;
+    }
     IMMUTABLE.forEach(field -> ChangedPaths.refuse(object, old, "spec." + field, problems));
     if (object.path("spec").has("awsLaunchTemplate") != old.path("spec").has("awsLaunchTemplate")) {
       problems.forbidden(TEMPLATE, "cannot be added or removed; create another pool");

@@ -2,6 +2,8 @@ package io.clusterapi.model.infrastructure.aws.descriptor;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.NotCreated;
+import io.clusterapi.model.admission.ChangedPaths;
 import io.clusterapi.model.admission.Problems;
 import io.clusterapi.model.admission.Trees;
 import java.nio.charset.StandardCharsets;
@@ -60,6 +62,15 @@ final class EksMemberRules {
       if (!POLICY.matcher(policies.get(i).asText()).matches()) {
         problems.invalid(path + "[" + i + "]", policies.get(i), "must be the ARN of an IAM policy");
       }
+    }
+  }
+
+  /** With additional policies, the provider creates the role before the main resource. */
+  static void keepRole(ObjectNode object, ObjectNode old, Problems problems) {
+    if (Trees.at(old, "spec.roleAdditionalPolicies").isEmpty()
+        ? NotCreated.mayHaveMain(old)
+        : NotCreated.mayHaveAny(old)) {
+      ChangedPaths.refuse(object, old, "spec.roleName", problems);
     }
   }
 

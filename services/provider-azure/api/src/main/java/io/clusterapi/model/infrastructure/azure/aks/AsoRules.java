@@ -1,6 +1,7 @@
 package io.clusterapi.model.infrastructure.azure.aks;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.NotCreated;
 import io.clusterapi.model.admission.Problems;
 import io.clusterapi.model.admission.Rules;
 import io.clusterapi.model.admission.Trees;
@@ -52,7 +53,9 @@ public final class AsoRules implements Rules {
       checkParent(resources.get(i), resources, problems);
       new SpecRules(resources.get(i), problems).check();
     }
-    stored.forEach(before -> checkChange(before, resources, problems));
+    stored.stream()
+        .filter(before -> isFixed(before, resources, existing.orElseThrow()))
+        .forEach(before -> checkChange(before, resources, problems));
     if (holder == AsoKind.CONTROL_PLANE) {
       VersionRules.checkControlPlane(object, existing, resources, problems);
     }
@@ -122,6 +125,15 @@ public final class AsoRules implements Rules {
           "Azure deletes a resource with its owner: give %s this policy too"
               .formatted(parent.get().field()));
     }
+  }
+
+  /** A resource that does not exist yet keeps only its name, which a running call may use. */
+  private static boolean isFixed(
+      EmbeddedResource before, List<EmbeddedResource> resources, ObjectNode stored) {
+    boolean keepsName = resources.stream().anyMatch(one -> isSameInAzure(before, one));
+    return keepsName && before.kind() != EmbeddedKind.RESOURCE_GROUP
+        ? NotCreated.mayHaveMain(stored)
+        : NotCreated.mayHaveAny(stored);
   }
 
   private void checkChange(

@@ -3,6 +3,7 @@ package io.clusterapi.model.infrastructure.azure.descriptor;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Groups;
+import io.clusterapi.model.NotCreated;
 import io.clusterapi.model.admission.ChangedPaths;
 import io.clusterapi.model.admission.NewValues;
 import io.clusterapi.model.admission.Problems;
@@ -98,7 +99,7 @@ final class AzureClusterRules implements Rules {
     if (!object.at("/metadata/annotations").has(Groups.MANAGED_BY_ANNOTATION)) {
       AzureIgnoredSettings.check(object, existing, problems);
     }
-    existing.ifPresent(old -> update(object, old, problems));
+    existing.filter(NotCreated::mayHaveAny).ifPresent(old -> update(object, old, problems));
   }
 
   /** Upstream writes unused objects with empty names. */

@@ -2,6 +2,7 @@ package io.clusterapi.model.infrastructure.azure.descriptor;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.NotCreated;
 import io.clusterapi.model.admission.ChangedPaths;
 import io.clusterapi.model.admission.Problems;
 import io.clusterapi.model.admission.Rules;
@@ -79,7 +80,7 @@ final class AzureMachinePoolRules implements Rules {
       problems.forbidden(
           ROLLING, "maxSurge and maxUnavailable cannot both be 0: nothing could ever be replaced");
     }
-    existing.ifPresent(old -> checkUpdate(object, old, problems));
+    existing.filter(NotCreated::mayHaveMain).ifPresent(old -> checkUpdate(object, old, problems));
   }
 
   private static void checkUpdate(ObjectNode object, ObjectNode old, Problems problems) {

@@ -1,6 +1,7 @@
 package io.clusterapi.model.infrastructure.azure.managed;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.model.NotCreated;
 import io.clusterapi.model.infrastructure.azure.aks.VersionRules;
 import java.util.List;
 import java.util.Set;
@@ -10,12 +11,19 @@ import java.util.stream.Stream;
 /** The edits of an AzureManagedControlPlane that the API refuses. */
 final class ControlPlaneChanges {
   private static final String NEW_CLUSTER = "make a new cluster";
-  private static final List<String> IMMUTABLE =
+  private static final List<String> OF_GROUP_AND_NETWORK =
       List.of(
           "subscriptionID",
           "azureEnvironment",
           "location",
           "resourceGroupName",
+          "virtualNetwork.name",
+          "virtualNetwork.resourceGroup",
+          "virtualNetwork.cidrBlock",
+          "virtualNetwork.subnet.name",
+          "virtualNetwork.subnet.cidrBlock");
+  private static final List<String> OF_CLUSTER =
+      List.of(
           "nodeResourceGroupName",
           "dnsPrefix",
           "sshPublicKey",
@@ -26,11 +34,6 @@ final class ControlPlaneChanges {
           "outboundType",
           "loadBalancerSKU",
           "httpProxyConfig",
-          "virtualNetwork.name",
-          "virtualNetwork.resourceGroup",
-          "virtualNetwork.cidrBlock",
-          "virtualNetwork.subnet.name",
-          "virtualNetwork.subnet.cidrBlock",
           "apiServerAccessProfile.enablePrivateCluster",
           "apiServerAccessProfile.enablePrivateClusterPublicFQDN",
           "apiServerAccessProfile.privateDNSZone");
@@ -38,7 +41,11 @@ final class ControlPlaneChanges {
   private ControlPlaneChanges() {}
 
   static void check(SpecCheck spec, SpecCheck stored) {
-    spec.keep(stored, IMMUTABLE, NEW_CLUSTER);
+    spec.keep(stored, OF_GROUP_AND_NETWORK, NEW_CLUSTER);
+    if (!NotCreated.mayHaveMain(stored.object())) {
+      return;
+    }
+    spec.keep(stored, OF_CLUSTER, NEW_CLUSTER);
     spec.keep(
         stored,
         Stream.of("disableLocalAccounts", "networkPluginMode").filter(stored::has).toList(),

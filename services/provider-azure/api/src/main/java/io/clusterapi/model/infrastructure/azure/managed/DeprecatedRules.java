@@ -2,6 +2,7 @@ package io.clusterapi.model.infrastructure.azure.managed;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.NotCreated;
 import io.clusterapi.model.admission.Problems;
 import io.clusterapi.model.admission.Rules;
 import io.clusterapi.model.admission.TemplateRules;
@@ -60,7 +61,9 @@ public class DeprecatedRules implements Rules {
             .formatted(kind, kind.replace("Azure", "AzureASO")));
     SpecCheck spec = new SpecCheck(object, specPath(object), problems);
     check(spec);
-    existing.ifPresent(old -> checkChange(spec, new SpecCheck(old, spec.path(), problems)));
+    existing
+        .filter(NotCreated::mayHaveAny)
+        .ifPresent(old -> checkChange(spec, new SpecCheck(old, spec.path(), problems)));
     if (isTemplate(object)) {
       TemplateRules.metadata(object, problems);
       for (String field : List.of("controlPlaneEndpoint", "providerIDList")) {

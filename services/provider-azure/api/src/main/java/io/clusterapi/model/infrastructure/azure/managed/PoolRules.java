@@ -2,6 +2,7 @@ package io.clusterapi.model.infrastructure.azure.managed;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.NotCreated;
 import io.clusterapi.model.admission.Trees;
 import io.clusterapi.model.infrastructure.azure.embedded.EmbeddedResource;
 import java.util.List;
@@ -57,6 +58,10 @@ final class PoolRules extends DeprecatedRules {
 
   @Override
   void checkChange(SpecCheck spec, SpecCheck stored) {
+    if (!NotCreated.mayHaveMain(stored.object())) {
+      spec.keep(stored, List.of("name"), NEW_POOL);
+      return;
+    }
     spec.keep(stored, IMMUTABLE, NEW_POOL);
     if (PoolMapping.dollars(spec.at("spotMaxPrice"))
         != PoolMapping.dollars(stored.at("spotMaxPrice"))) {

@@ -2,6 +2,7 @@ package io.clusterapi.model.infrastructure.maas.descriptor;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.NotCreated;
 import io.clusterapi.model.admission.ChangedPaths;
 import io.clusterapi.model.admission.NewValues;
 import io.clusterapi.model.admission.Problems;
@@ -37,7 +38,9 @@ final class MaasClusterRules implements Rules {
         object, existing, one -> MaasRefusals.ofCluster(Trees.at(one, "spec"), "spec"), problems);
     existing.ifPresent(
         old -> {
-          ChangedPaths.refuse(object, old, "spec.dnsDomain", problems);
+          if (NotCreated.mayHaveAny(old)) {
+            ChangedPaths.refuse(object, old, "spec.dnsDomain", problems);
+          }
           if (!Trees.text(old, "spec.controlPlaneEndpoint.host").isEmpty()) {
             ChangedPaths.refuse(object, old, "spec.controlPlaneEndpoint", problems);
           }
