@@ -20,6 +20,7 @@ import io.clusterapi.simulator.machine.Machines;
 import io.clusterapi.simulator.registry.RegistryApi;
 import io.clusterapi.simulator.vsphere.VSphereCloud;
 import io.clusterapi.simulator.workload.EtcdControls;
+import io.clusterapi.simulator.workload.VersionReport;
 import io.clusterapi.simulator.workload.WorkloadClusters;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -133,6 +134,7 @@ public final class Simulator implements AutoCloseable {
     apis.add(aks.controls());
     if (kubeadm instanceof WorkloadClusters clusters) {
       apis.add(new EtcdControls(clusters));
+      apis.add(new VersionReport(clusters));
     }
     clouds.forEach(cloud -> apis.add(cloud.api()));
     server = listen(settings, new SimulatorServer(apis, ledger, faults, machines, admitted));

@@ -36,7 +36,16 @@ public final class SimulatedClouds implements AutoCloseable {
   private final ArrayNode rules = JSON.createArrayNode();
 
   public SimulatedClouds(Stack stack) {
-    this.port = stack.local().port(Component.SIMULATOR);
+    this(stack.local().port(Component.SIMULATOR));
+  }
+
+  SimulatedClouds(int port) {
+    this.port = port;
+  }
+
+  /** The versions that the cluster at this host and port runs. */
+  JsonNode versions(String endpoint) throws IOException, InterruptedException {
+    return JSON.readTree(send("GET", "/versions/" + endpoint, ""));
   }
 
   /** One more fault for the calls that match, {@code *} for all of all clouds. */

@@ -34,7 +34,9 @@ public final class SimulatedRun implements AutoCloseable {
   public <T> T inside(ThrowingSupplier<T> work) throws Throwable {
     simulation.enter();
     try {
-      return work.get();
+      T result = work.get();
+      DeclaredStateInvariant.ofSimulation().forEach(DeclaredStateInvariant::checkAll);
+      return result;
     } catch (TestAbortedException skipped) {
       throw skipped;
     } catch (Throwable failure) {

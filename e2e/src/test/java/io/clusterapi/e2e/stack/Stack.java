@@ -36,6 +36,7 @@ public final class Stack implements AutoCloseable {
   private final LocalStack local;
   private final EventTap events;
   private final int clouds;
+  private final DeclaredStateInvariant declaredState;
   private ApiClient api;
   private RawApi http;
   private int planes = 1;
@@ -47,6 +48,17 @@ public final class Stack implements AutoCloseable {
     this.api = ApiClient.of(local.kubeconfig());
     this.http = new RawApi(local);
     this.events = plane == null ? EventTap.start(kafkaAddress()) : EventTap.of(plane.log());
+    this.declaredState = new DeclaredStateInvariant(this, clouds);
+    if (plane != null) {
+      DeclaredStateInvariant.ofSimulation().add(declaredState);
+    }
+  }
+
+  /** Does nothing on real processes, where settling would take real time. */
+  void checkDeclaredState(String namespace, String name) {
+    if (plane != null) {
+      declaredState.check(namespace, name);
+    }
   }
 
   /** Starts a stack with all providers. */
@@ -205,7 +217,13 @@ public final class Stack implements AutoCloseable {
 
   @Override
   public void close() {
-    events.close();
-    local.close();
+    try {
+      if (plane != null && DeclaredStateInvariant.ofSimulation().remove(declaredState)) {
+        declaredState.checkAll();
+      }
+    } finally {
+      events.close();
+      local.close();
+    }
   }
 }

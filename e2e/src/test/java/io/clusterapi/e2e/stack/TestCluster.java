@@ -169,6 +169,7 @@ public final class TestCluster {
 
   /** Asks for the Cluster's deletion. */
   public void delete() {
+    stack.checkDeclaredState(namespace, name);
     api.delete(CORE, "Cluster", namespace, name);
   }
 

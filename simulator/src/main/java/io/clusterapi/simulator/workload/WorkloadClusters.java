@@ -130,6 +130,19 @@ public final class WorkloadClusters implements Kubeadm, AutoCloseable {
     return byEndpoint.values().stream().map(WorkloadClusters::view).toList();
   }
 
+  /** AKS publishes only a host, so its Cluster names port 443 and not the simulator's. */
+  Optional<WorkloadCluster> findAt(String endpoint) {
+    return Optional.ofNullable(byEndpoint.get(endpoint))
+        .or(
+            () ->
+                byEndpoint.values().stream()
+                    .filter(
+                        cluster ->
+                            cluster.hosting().isPresent()
+                                && endpoint.equals(cluster.host() + ":443"))
+                    .findFirst());
+  }
+
   Optional<EtcdCluster> findEtcd(String clusterName) {
     return find(clusterName).map(WorkloadCluster::etcd);
   }
