@@ -15,7 +15,6 @@ import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.PlanningScope;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.model.Kinds;
-import io.clusterapi.model.NotCreated;
 import io.clusterapi.model.rollout.PoolSettings;
 import io.clusterapi.model.rollout.PoolTerms;
 import io.clusterapi.model.rollout.ReplacingFields;
@@ -189,7 +188,8 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
                               request.getMeta().getName())));
                 } else {
                   Optional<Obstacle> obstacle = build(scope, request);
-                  FailedCreation.mark(object, findNotCreated(scope, obstacle));
+                  FailedCreation.mark(
+                      object, new PoolCreation<>(this).findNotCreated(scope, obstacle));
                   show(scope, obstacle);
                 }
               });
@@ -244,7 +244,8 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
                   : known.withSettings(null)));
     }
     Optional<String> refusal =
-        findNamesake(object, snapshot)
+        new PoolCreation<>(this)
+            .findNamesake(object, snapshot)
             .or(() -> refusal(permitted(scope), context, scope.memory(), snapshot));
     if (refusal.isPresent()) {
       return Optional.of(new Obstacle(InfraMachineController.NOT_PERMITTED, refusal.get(), true));
@@ -279,55 +280,6 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
                     ? Optional.empty()
                     : Optional.of(
                         new Obstacle("Provisioning", "The group is being created", false)));
-  }
-
-  /** A new pool waits while another has its name in the cloud. */
-  private Optional<String> findNamesake(P object, ClusterSnapshot snapshot) {
-    Optional<String> name =
-        Marks.hasFinalizer(object, finalizer()) ? Optional.empty() : nameInCloud(object, snapshot);
-    return name.stream()
-        .flatMap(any -> snapshot.all(type()).stream())
-        .filter(
-            other ->
-                Marks.hasFinalizer(other, finalizer()) && nameInCloud(other, snapshot).equals(name))
-        .flatMap(other -> Marks.owner(other, OWNER).stream())
-        .findFirst()
-        .map(
-            owner ->
-                "The pool %s belongs to MachinePool %s. Choose another name, or delete that MachinePool with its nodes: this pool then starts"
-                    .formatted(name.get(), owner.getName()));
-  }
-
-  private Optional<NotCreated> findNotCreated(
-      PlanningScope<P, Parts> scope, Optional<Obstacle> obstacle) {
-    Optional<C> cluster = infrastructure(scope.snapshot());
-    boolean blocked =
-        cluster.filter(FailedCreation::isMarked).isPresent()
-            || obstacle
-                .filter(one -> one.reason().equals(InfraMachineController.NOT_PERMITTED))
-                .isPresent();
-    Optional<NotCreated> own =
-        FailedCreation.find(scope.object(), scope.memory(), this::isMain, blocked);
-    if (own.isEmpty()
-        || !scope.memory().empty()
-        || !Marks.hasFinalizer(scope.object(), finalizer())) {
-      return own;
-    }
-    Optional<PartState> creator =
-        cluster
-            .flatMap(found -> scope.snapshot().memory(found, Parts.class))
-            .flatMap(this::findCreator)
-            .filter(PartState::mayBeCreated);
-    if (creator.isEmpty()) {
-      return own;
-    }
-    if (creator.get().id() != null) {
-      return Optional.empty();
-    }
-    // The first corrected pool of a file restarts the creation, and the others must still pass.
-    // The outcome of that call need not change any object.
-    scope.wakeAfter(Duration.ofSeconds(2));
-    return Optional.of(NotCreated.Main);
   }
 
   private void remove(PlanningScope<P, Parts> scope) {

@@ -278,4 +278,41 @@ final class PartChanges {
       throw new IllegalStateException("an operation on a part is unreadable", e);
     }
   }
+
+  /**
+   * Forgets the lookups that were made with other values or in another account. The rejected parts,
+   * which may have failed because of those, are then due at once.
+   *
+   * @return whether anything was outdated
+   */
+  boolean takeCorrection(DesiredParts desired) {
+    boolean moved = !situation.remembered().mayUse(situation.account());
+    boolean outdated = moved;
+    for (PartSpec spec : desired.parts()) {
+      PartState part = parts.get(spec.key());
+      if (part == null || !part.adopted() || !part.exists()) {
+        continue;
+      }
+      // An observed lookup follows the account by itself, and may be the source of its scope.
+      if (!part.parameters().equals(spec.parameters())
+          || (moved && !(spec.observed() && part.ready()))) {
+        abandon(part);
+        parts.put(part.key(), part.forgotten());
+        outdated = true;
+      }
+    }
+    for (PartState part : List.copyOf(parts.values())) {
+      if (outdated && part.rejected() && part.exists() && !part.leaving()) {
+        abandon(part);
+        parts.put(part.key(), part.refused(part.reason(), part.message(), situation.millis(), 0));
+      }
+    }
+    return outdated;
+  }
+
+  private void abandon(PartState part) {
+    if (part.busy()) {
+      effects.add(new Effect.Forget(part.operation()));
+    }
+  }
 }

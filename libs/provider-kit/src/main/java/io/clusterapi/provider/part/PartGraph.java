@@ -59,35 +59,9 @@ public final class PartGraph {
     return located.with(parts);
   }
 
-  /**
-   * Forgets the lookups that were made with other values or in another account. The rejected parts,
-   * which may have failed because of those, are then due at once.
-   *
-   * @return whether anything was outdated
-   */
+  /** Drops what a corrected spec outdates, and returns whether there was anything. */
   public boolean takeCorrection(DesiredParts desired) {
-    boolean moved = !situation.remembered().mayUse(situation.account());
-    boolean outdated = moved;
-    for (PartSpec spec : desired.parts()) {
-      PartState part = parts.get(spec.key());
-      if (part == null || !part.adopted() || !part.exists()) {
-        continue;
-      }
-      // An observed lookup follows the account by itself, and may be the source of its scope.
-      if (!part.parameters().equals(spec.parameters())
-          || (moved && !(spec.observed() && part.ready()))) {
-        abandon(part);
-        parts.put(part.key(), part.forgotten());
-        outdated = true;
-      }
-    }
-    for (PartState part : List.copyOf(parts.values())) {
-      if (outdated && part.rejected() && part.exists() && !part.leaving()) {
-        abandon(part);
-        parts.put(part.key(), part.refused(part.reason(), part.message(), situation.millis(), 0));
-      }
-    }
-    return outdated;
+    return new PartChanges(situation, parts, effects).takeCorrection(desired);
   }
 
   /** Plans the steps from the current parts to the desired ones. */

@@ -2,6 +2,8 @@ package io.clusterapi.provider.part;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.loop.plan.Effect;
+import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.planning.ManualClock;
 import io.clusterapi.provider.driver.PartDriver.Uniqueness;
 import java.time.Duration;
@@ -10,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
@@ -161,5 +164,38 @@ class PartGraphTest {
       cloud.live().forEach(thing -> counts.merge(thing.key, 1, Integer::sum));
       assertThat(counts.values()).as("seed %d: %s", seed, counts).allMatch(count -> count <= 1);
     }
+  }
+
+  @Example
+  void aRetryWithRejectedCredentialsRestartsWithTheCorrectedIdentity() {
+    DesiredParts desired = DesiredParts.all(List.of(PartSpec.of("group", "NAME", Map.of())));
+    PartPlan first = graphOf("mistyped", Parts.NONE, List.of()).plan(desired);
+    OperationState retrying =
+        new OperationState(
+            ((Effect.Begin) first.effects().get(0)).operation(),
+            OperationState.Phase.RETRYING,
+            1,
+            Optional.of(new OperationState.Problem("CredentialsRefused", "wrong password")),
+            Optional.empty(),
+            Optional.empty());
+
+    assertThat(graphOf("mistyped", first.parts(), List.of(retrying)).plan(desired).effects())
+        .isEmpty();
+    List<Effect> effects =
+        graphOf("corrected", first.parts(), List.of(retrying)).plan(desired).effects();
+    assertThat(effects).hasSize(2).startsWith(new Effect.Forget(retrying.id()));
+    assertThat(((Effect.Begin) effects.get(1)).operation().request()).contains("corrected");
+  }
+
+  private static PartGraph graphOf(String identity, Parts parts, List<OperationState> operations) {
+    return new PartGraph(
+        new PartSituation(
+            PretendOwner.OWNER,
+            new Account("here", identity),
+            parts,
+            operations,
+            key -> Optional.empty(),
+            AccountFindings.NONE,
+            Instant.EPOCH));
   }
 }
