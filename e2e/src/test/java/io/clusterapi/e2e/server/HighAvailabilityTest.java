@@ -148,9 +148,6 @@ class HighAvailabilityTest {
     one.powerOn();
     company.route(one);
     one.root().eventually("curl -skf https://127.0.0.1/q/health/ready && capi status");
-    // Both builds know the same levels, so the stored one stands for that of an earlier release.
-    two.root().run("clusterctl upgrade level " + (DataFormat.builtIn().featureLevel() - 1));
-
     assertThat(changeRelease(two, one, "Upgrade", next)).contains(one.address() + " runs release");
     assertThat(changeRelease(one, two, "Upgrade", next))
         .contains("The feature level is " + DataFormat.builtIn().featureLevel());

@@ -120,7 +120,7 @@ public record InstallationRollback(
                           "Roll back without that flag, or restore a backup."))
               .data();
       if (!force) {
-        StoredData.read(installation).requireSameMachines(before);
+        stopIfMachinesMatch(before);
       }
       return;
     }
@@ -134,6 +134,18 @@ public record InstallationRollback(
     }
     new LevelRollback(options, out)
         .lower(() -> StoredData.read(installation), format.featureLevel(), force);
+  }
+
+  /** Compares again after the stop, since the services may have created a Machine meanwhile. */
+  private void stopIfMachinesMatch(StoredData before) {
+    StoredData.read(installation).requireSameMachines(before);
+    installation.systemd().stop();
+    try {
+      StoredData.read(installation).requireSameMachines(before);
+    } catch (Failure changed) {
+      installation.systemd().start();
+      throw changed;
+    }
   }
 
   private Host.Result call(Release release, String... arguments) {

@@ -91,6 +91,11 @@ public record InstallationUpgrade(
         .isPresent()) {
       throw new Failure(UpgradeRecord.findUnfinished(layout()).orElseThrow(), "");
     }
+    if (previous().endsWith(release.name())) {
+      throw new Failure(
+          "An upgrade has not finished, and this package is the release before it.",
+          "Continue with the new package's capi, or run: sudo capi upgrade rollback");
+    }
     if (findSwitched().isEmpty() && installation.findUnappliedChange().isPresent()) {
       throw new Failure(
           layout().configuration() + " has changes that are not applied.",
