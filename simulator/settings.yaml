@@ -2,7 +2,9 @@
 Simulator:
   capi.simulator.host: Address it listens on.
   capi.simulator.port: Port of the clouds' APIs; 0 takes a free one.
-  capi.simulator.owner-only: Whether that port serves only root and the simulator's own user. It needs Linux. An installation sets it.
+  capi.simulator.owner-only:
+    default: '`false`'
+    meaning: Whether that port serves only root and the simulator's own user. It needs Linux. An installation sets it.
   capi.simulator.data: Its data; one simulator at a time.
   capi.simulator.load-balancer.addresses:
     default: '`127.64.0.0/10`; `shared` where only 127.0.0.1 answers, as on macOS'

@@ -20,6 +20,7 @@ import java.time.Clock;
 
 /** Runs the simulator as a process of its own until it is told to stop. */
 public final class Main {
+  private static final String OWNER_ONLY = "capi.simulator.owner-only";
   private static final String HOST_CLUSTER = "capi.simulator.host-cluster";
 
   private Main() {}
@@ -54,8 +55,7 @@ public final class Main {
     SimulatorSettings settings;
     try {
       settings = SimulatorSettings.of(System.getProperties());
-      boolean ownerOnly =
-          Boolean.parseBoolean(System.getProperty("capi.simulator.owner-only", "false"));
+      boolean ownerOnly = Boolean.getBoolean(OWNER_ONLY);
       simulator =
           Simulator.start(
               settings,

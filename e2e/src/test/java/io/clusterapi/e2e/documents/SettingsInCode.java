@@ -46,7 +46,7 @@ public final class SettingsInCode {
 
   private static final Pattern NAMED =
       Pattern.compile(
-          "(?:static final String \\w+ = (?=\"capi\\.(?:simulator|mirror|extensions)\\.)"
+          "(?:static final String \\w+ = (?=\"capi\\.(?:simulator|mirror|extensions|local|external)[.-])"
               + "|keys\\.put\\()\"(capi\\.[a-z.-]*[a-z])\"");
 
   private final String module;
