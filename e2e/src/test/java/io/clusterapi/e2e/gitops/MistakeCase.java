@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 
 /**
  * One generated case.
@@ -32,13 +33,7 @@ record MistakeCase(
 
   /** The numbers cycle through all flavors at all moments. The seed chooses the rest. */
   static MistakeCase generate(long seed, int number) {
-    List<FlavorFiles> flavors =
-        Component.infrastructures().stream()
-            .flatMap(
-                provider ->
-                    ProviderCatalog.named(provider).orElseThrow().flavors().stream()
-                        .map(flavor -> new FlavorFiles(provider, flavor, "case" + number)))
-            .toList();
+    List<FlavorFiles> flavors = listFlavors("case" + number);
     int index = number % flavors.size();
     FlavorFiles files = flavors.get(index);
     Moment moment = Moment.values()[(index + number / flavors.size()) % Moment.values().length];
@@ -51,6 +46,23 @@ record MistakeCase(
         moment != Moment.CREATION && random.nextBoolean(),
         Duration.ofSeconds(random.nextInt(4) == 0 ? 1 : 20),
         Mistake.choose(random, values -> render(files, moment, values)));
+  }
+
+  /**
+   * The providers take turns, and each begins with another flavor, so that a few cases cover much.
+   */
+  private static List<FlavorFiles> listFlavors(String cluster) {
+    List<String> providers = Component.infrastructures();
+    Map<Integer, FlavorFiles> byTurn = new TreeMap<>();
+    for (int p = 0; p < providers.size(); p++) {
+      List<String> flavors = ProviderCatalog.named(providers.get(p)).orElseThrow().flavors();
+      for (int f = 0; f < flavors.size(); f++) {
+        byTurn.put(
+            f * providers.size() + p,
+            new FlavorFiles(providers.get(p), flavors.get((f + p + 1) % flavors.size()), cluster));
+      }
+    }
+    return List.copyOf(byTurn.values());
   }
 
   List<ObjectNode> rightCommit() {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
  * must end like one that never saw the mistake. A protected cluster keeps its data, its releases
  * and its hold.
  */
-@Tag("ci")
+@Tag("long")
 @Tag("simulated")
 class MistakesTest {
   /** The ledger and the topics grow with each case. */
