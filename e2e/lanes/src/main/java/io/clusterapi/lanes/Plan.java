@@ -25,7 +25,8 @@ record Plan(List<TestClass> classes, String newestJava) {
       "e2e/own-core e2e/own-network mvn -B -o -pl e2e surefire:test@simulated";
 
   List<Part> ci(int turn) {
-    List<TestClass> others = select(test -> test.has("ci") || test.has("simulated"));
+    List<TestClass> others =
+        select(test -> test.has("ci") || (test.has("simulated") && !test.has("long")));
     List<TestClass> chosen = named(RELEASED, REAL_CLUSTER);
     others.removeAll(named(RELEASED, REAL_CLUSTER, PAIRS));
     // Each share gets equally many classes of each kind.
