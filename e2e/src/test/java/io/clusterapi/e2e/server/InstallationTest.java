@@ -140,7 +140,7 @@ class InstallationTest {
   void keysAreRotated() throws Exception {
     String keys = "cd /var/lib/capi/secrets; sha256sum secrets.key internal-token";
     List<String> before = root.run(keys).lines().toList();
-    try (Reader reader = root.reader().with(".local", "/var/lib/capi")) {
+    try (Reader reader = server.serviceUser().reader().with(".local", "/var/lib/capi")) {
       reader.follow("plane-keys.md", "The key of stored Secrets");
       reader.follow("plane-keys.md", "The services' token");
     }

@@ -50,6 +50,11 @@ final class Server {
     return login("guest", "/home/guest");
   }
 
+  /** The user of an installation's processes. */
+  Login serviceUser() {
+    return login("capi", "/var/lib/capi");
+  }
+
   private Login login(String user, String home) {
     List<String> command = Podman.command("exec", "--interactive", "--workdir=" + home, name);
     command.addAll(
