@@ -9,6 +9,7 @@ import io.clusterapi.e2e.page.Browser;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.install.Systemd;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,6 +37,7 @@ class InstallationTest {
   private static Server server;
   private static Login admin;
   private static Login root;
+  private static AccessChecks access;
   private static int workers = 2;
 
   @BeforeAll
@@ -43,6 +45,7 @@ class InstallationTest {
     server = SITE.startWithDisk("one", 2048);
     admin = server.admin();
     root = server.root();
+    access = new AccessChecks(SITE, server, "capi.example.com");
     SITE.resolve("capi.example.com", server.address());
     server.upload(SITE.deb(), SITE.deb().getFileName().toString());
     List<Step> steps = Page.read(PAGE).steps("Install");
@@ -86,6 +89,8 @@ class InstallationTest {
       browser.sees(".user", "admin");
       browser.sees("body", "Fleet", "demo");
     }
+    access.kubectlWorks();
+    access.everyProcessCanBeScraped();
   }
 
   @Test
@@ -127,7 +132,7 @@ class InstallationTest {
   }
 
   @Test
-  @Order(5)
+  @Order(4)
   void aChangeThatStopsAServiceIsReverted() {
     // Only Kafka's client can judge this value.
     assertThat(admin.fail("sudo capi install --set kafka.retry.backoff.ms=soon"))
@@ -136,11 +141,38 @@ class InstallationTest {
   }
 
   @Test
+  @Order(5)
+  void theCompanysCertificateIsServedAndReplaced() {
+    try {
+      access.useCompanyCertificateAndOpenTopics();
+    } finally {
+      admin.run("sudo capi kubeconfig --external > capi.kubeconfig");
+      SITE.client().write("capi.kubeconfig", admin.read("capi.kubeconfig"));
+    }
+    access.aReplacedCertificateNeedsNoRestart();
+  }
+
+  @Test
   @Order(6)
+  void kcatWorksFromAnotherHostAndAReaderCannotSubmit() {
+    access.topicUsersKeepToTheirRoles();
+  }
+
+  @Test
+  @Order(7)
+  void aLocalUserReadsAndChangesNothing() {
+    access.aLocalUserGetsNothing();
+  }
+
+  @Test
+  @Order(8)
   void keysAreRotated() throws Exception {
     String keys = "cd /var/lib/capi/secrets; sha256sum secrets.key internal-token";
     List<String> before = root.run(keys).lines().toList();
     try (Reader reader = server.serviceUser().reader().with(".local", "/var/lib/capi")) {
+      reader.with(
+          "/q/metrics",
+          "/q/metrics -H @<(sed 's/^/Authorization: Bearer /;q' secrets/monitoring-token)");
       reader.follow("plane-keys.md", "The key of stored Secrets");
       reader.follow("plane-keys.md", "The services' token");
     }
@@ -149,7 +181,7 @@ class InstallationTest {
   }
 
   @Test
-  @Order(7)
+  @Order(9)
   void eachKilledProcessRestarts() throws Exception {
     root.run(
         "systemd-run --unit=follow --property=StandardOutput=file:/root/followed capi logs --follow gateway");
@@ -178,19 +210,26 @@ class InstallationTest {
   }
 
   @Test
-  @Order(8)
+  @Order(10)
   void aPowerCutLosesNoAcknowledgedWrite() throws Exception {
     root.run("echo capi.local.heap=unfinished >> /etc/capi/capi.properties");
     try (ConfigMapWriter writer = new ConfigMapWriter(kubeconfig(), "reboot")) {
-      server.reboot();
+      // The gateway cannot take the submission before the power cut, so only Kafka has it.
+      root.run("systemctl kill --signal=STOP capi-gateway");
+      try {
+        access.submit("before-the-power-cut");
+      } finally {
+        server.reboot();
+      }
       assertRecovered(writer);
+      SITE.client().eventually(KUBECTL + "get configmap before-the-power-cut");
     } finally {
       root.run("sed -i /unfinished/d /etc/capi/capi.properties");
     }
   }
 
   @Test
-  @Order(9)
+  @Order(11)
   void aFullDiskNeedsOnlyToBeFreed() throws Exception {
     try (ConfigMapWriter writer = new ConfigMapWriter(kubeconfig(), "disk")) {
       server.fillDisk();
@@ -209,7 +248,7 @@ class InstallationTest {
   }
 
   @Test
-  @Order(10)
+  @Order(12)
   void backupsAreOnByDefault() {
     String checksum = root.eventually("ls /var/backups/capi/*/*.sha256 | tail -1");
     root.run(
@@ -218,7 +257,13 @@ class InstallationTest {
   }
 
   @Test
-  @Order(11)
+  @Order(13)
+  void clientsWorkThroughAReverseProxy() throws IOException {
+    access.worksBehindAReverseProxy();
+  }
+
+  @Test
+  @Order(14)
   void uninstallKeepsTheDataUnlessItPurges() throws Exception {
     List<Step> realClouds = Page.read(PAGE).steps("Use real clouds");
     SITE.client().run(KUBECTL + "create configmap kept");
