@@ -173,6 +173,9 @@ class InstallationTest {
       reader.with(
           "/q/metrics",
           "/q/metrics -H @<(sed 's/^/Authorization: Bearer /;q' secrets/monitoring-token)");
+      reader.with(
+          "http://",
+          "--cacert pki/internal/ca.crt --cert pki/internal/service.crt --key pki/internal/service.key https://");
       reader.follow("plane-keys.md", "The key of stored Secrets");
       reader.follow("plane-keys.md", "The services' token");
     }
