@@ -150,14 +150,15 @@ class MessagesTest {
             .results()
             .map(row -> row.group(1))
             .toList();
-    Set<String> files = Set.of("capi.properties", "capi.log");
+    Set<String> otherNames =
+        Set.of("capi.properties", "capi.log", "capi.target", "capi.example.com");
 
     assertAllExist(
         "settings",
         messages.stream(),
         SETTING,
         named ->
-            files.contains(named)
+            otherNames.contains(named)
                 || TOPIC.matcher(named).matches()
                 || keys.stream().anyMatch(key -> isKeyOrGroup(named, key)));
   }

@@ -60,15 +60,10 @@ public final class Capi implements Runnable {
 
   private final Path project;
   private final Terminal terminal;
-  private final Installation server;
+  private final Installation server = Installation.onThisServer();
   private LocalSettings settings;
 
   Capi(Path project, Terminal terminal) {
-    this(project, terminal, Installation.onThisServer());
-  }
-
-  Capi(Path project, Terminal terminal, Installation server) {
-    this.server = server;
     this.project = project;
     this.terminal = terminal;
   }
