@@ -37,9 +37,10 @@ class TakeoverTest {
     Server server = SITE.start("idle");
     Login admin = server.admin();
     admin.run("dpkg-deb -x %s unpacked; mv unpacked/usr/lib/capi package".formatted(SITE.deb()));
+    admin.run("echo private > package/notes; package/bin/capi up --detach");
+    System.out.printf("Idle memory: first capi up %d MB%n", idleMegabytes(server, "admin"));
     // The second start has the class-data archives.
-    admin.run(
-        "cd package; echo private > notes; bin/capi up --detach; bin/capi down; bin/capi up --detach");
+    admin.run("package/bin/capi down; package/bin/capi up --detach");
     long launcher = idleMegabytes(server, "admin");
     assertThat(admin.fail("sudo package/bin/capi install --from package")).contains("still runs");
     admin.run("package/bin/capi status; package/bin/capi down");
