@@ -17,6 +17,7 @@ import io.clusterapi.schemas.Topics;
 import io.clusterapi.schemas.kafka.KafkaConnection;
 import java.io.IOException;
 import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -185,6 +186,43 @@ class SecuredBrokerTest {
         .pollInterval(Duration.ofSeconds(1))
         .ignoreExceptions()
         .until(() -> connect(login(user)) != null);
+  }
+
+  @Test
+  void kcatLogsInWithThePrintedSettingsButNotWithAnotherPassword() throws Exception {
+    TopicUsers.Credentials user = create("kcat", TopicRole.reader);
+
+    assertThat(readWithKcat(user)).contains("value record");
+    assertThat(readWithKcat(new TopicUsers.Credentials(user.user(), "wrong")))
+        .contains("Authentication failed")
+        .doesNotContain("value record");
+  }
+
+  private static String readWithKcat(TopicUsers.Credentials user) throws IOException {
+    Files.writeString(directory.resolve("topics-ca.crt"), external.ca().orElseThrow());
+    Files.writeString(
+        directory.resolve("kcat.conf"), external.clientSettings(user, TopicEndpoint.Format.kcat));
+    Process kcat =
+        new ProcessBuilder(
+                "timeout",
+                "60",
+                "kcat",
+                "-F",
+                "kcat.conf",
+                "-X",
+                "broker.address.family=v4",
+                "-C",
+                "-e",
+                "-m",
+                "10",
+                "-t",
+                STATES,
+                "-f",
+                "value %s")
+            .directory(directory.toFile())
+            .redirectErrorStream(true)
+            .start();
+    return new String(kcat.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
   }
 
   private static TopicUsers.Credentials create(String name, TopicRole role) {

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 final class AccessChecks {
   private static final String STATES = "capi.cluster.observed.v1";
   private static final String SUBMIT =
-      "./kcat -P -F %s -t capi.manifests.v1 -X message.timeout.ms=15000 %s";
+      "kcat -P -F %s -t capi.manifests.v1 -X message.timeout.ms=15000 %s";
 
   private final DataCenter site;
   private final Server server;
@@ -124,14 +124,13 @@ final class AccessChecks {
 
   /** Leaves submitter.conf on the client. */
   void topicUsersKeepToTheirRoles() {
-    installKcat();
     download("sudo capi topic-user create billing --role reader", "reader.conf");
     download("sudo capi topic-user create ci --role submitter", "submitter.conf");
     download("sudo capi ca --topics", "topics-ca.crt");
     assertThat(admin.run("sudo capi topic-user list"))
         .containsPattern("billing .* reader")
         .containsPattern("ci .* submitter");
-    String read = "./kcat -C -F reader.conf -e -m 10 -f '%k\\n' -t ";
+    String read = "kcat -C -F reader.conf -e -m 10 -f '%k\\n' -t ";
 
     assertThat(client.run(read + STATES + " | sort -u")).contains("default/demo");
     assertThat(client.fail(read + "capi.audit.v1")).contains("authorization failed");
@@ -145,19 +144,11 @@ final class AccessChecks {
         Background.supply(
             () ->
                 client.attempt(
-                    "timeout 60 ./kcat -C -u -q -F reader.conf -t " + STATES + " > followed"));
+                    "timeout 60 kcat -C -u -q -F reader.conf -t " + STATES + " > followed"));
     client.eventually("test -s followed");
     admin.run("sudo capi topic-user revoke billing");
     assertThat(following.join().output()).contains("authorization failed");
     assertThat(client.fail(read + STATES)).contains("Authentication failed");
-  }
-
-  /** Kafka 4 rejects the SCRAM login of Debian 12's librdkafka. Python's client has a newer one. */
-  private void installKcat() {
-    String packages = client.run("capi-python -c 'import site; print(site.getsitepackages()[0])'");
-    String library = client.run("ls '%s'/confluent_kafka.libs/librdkafka*".formatted(packages));
-    client.write("kcat", "#!/bin/sh\nLD_PRELOAD='%s' exec kcat \"$@\"\n".formatted(library));
-    client.run("chmod +x kcat");
   }
 
   /** Returns when the broker has acknowledged the manifest of a ConfigMap. */

@@ -82,6 +82,9 @@ public final class BrokerProcess implements CreateTopicPolicy {
       }
     }
     format(properties);
+    if (properties.containsKey("super.users")) {
+      LibrdkafkaScramServer.register();
+    }
     // Kafka fetches keys of tokens only from where a system property allows it to.
     String tokenKeys =
         properties.getProperty(
