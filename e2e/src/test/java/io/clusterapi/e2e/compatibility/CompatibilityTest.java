@@ -89,7 +89,9 @@ class CompatibilityTest {
             Pattern.compile("\\b(capi_\\w+?)(_bucket|_count|_sum)?\\b")
                 .matcher(queries)
                 .results()
-                .map(name -> name.group(1)))
+                .map(name -> name.group(1))
+                // The label of a scrape target.
+                .filter(name -> !name.equals("capi_service")))
         .as("metrics; MetricSurface must know the call that registers each")
         .isNotEmpty()
         .filteredOn(name -> found.findValue(name) == null)

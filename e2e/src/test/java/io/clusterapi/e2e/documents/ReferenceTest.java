@@ -59,7 +59,7 @@ class ReferenceTest {
         .allSatisfy(
             setting ->
                 assertThat(SettingCatalog.typeOf(setting.key().replaceAll("<[a-z]+>", "gateway")))
-                    .as("the line of %s in the launcher's types.properties", setting.key())
+                    .as("the line of %s in the launcher's types.txt", setting.key())
                     .isPresent());
     assertThat(page.uses())
         .allSatisfy(

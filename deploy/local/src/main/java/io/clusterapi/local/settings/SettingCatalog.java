@@ -86,7 +86,7 @@ public final class SettingCatalog {
 
   private static Map<String, SettingType> load() {
     Properties lines = new Properties();
-    try (InputStream in = SettingCatalog.class.getResourceAsStream("types.properties")) {
+    try (InputStream in = SettingCatalog.class.getResourceAsStream("types.txt")) {
       lines.load(in);
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot read the types of the settings", e);

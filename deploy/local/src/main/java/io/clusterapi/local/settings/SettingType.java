@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.function.ToLongFunction;
 
 /**
- * The values that a setting takes, as a line of {@code types.properties} describes them.
+ * The values that a setting takes, as a line of {@code types.txt} describes them.
  *
  * @param arguments the limits of a number or a duration, or the choices
  */

@@ -2,9 +2,9 @@ package io.clusterapi.simulation.replacement;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.cluster.chart.HelmProcess;
-import io.clusterapi.model.Mapper;
 import io.clusterapi.simulation.kernel.Replaces;
 import io.clusterapi.simulation.wiring.Service;
 import io.clusterapi.workload.api.NameServers;
@@ -79,7 +79,7 @@ public record HelmStub(KubernetesClient client, String namespace, String release
     } else if (!owns(existing)) {
       return Optional.of("invalid ownership metadata");
     }
-    ObjectNode revision = Mapper.json().createObjectNode().put("manifest", manifest);
+    ObjectNode revision = JsonNodeFactory.instance.objectNode().put("manifest", manifest);
     revision.putObject("config");
     revision
         .withObject("/chart/metadata")
