@@ -72,4 +72,15 @@ public final class Fault {
             MACHINE_HAS_FAULT,
             "Machine " + first.name() + others + (cause.isEmpty() ? "" : ": " + cause)));
   }
+
+  /**
+   * Whether an owner of Machines has never been available. Its first status follows its creation
+   * within seconds.
+   */
+  public static boolean wasNeverAvailable(List<Condition> conditions, String createdAt) {
+    return Conditions.isFalse(conditions, "Available")
+        && Conditions.lastTransition(conditions, "Available")
+            .filter(since -> since.isBefore(Instant.parse(createdAt).plusSeconds(5)))
+            .isPresent();
+  }
 }

@@ -64,7 +64,10 @@ public final class TopologyHold {
       boolean failed =
           stored.path("kind").asText().equals("MachinePool")
               ? Conditions.has(conditions, Fault.TYPE)
-              : Conditions.isTrue(conditions, Stalled.TYPE);
+              : Conditions.isTrue(conditions, Stalled.TYPE)
+                  || (Conditions.has(conditions, Fault.TYPE)
+                      && Fault.wasNeverAvailable(
+                          conditions, stored.at("/metadata/creationTimestamp").asText()));
       return failed
           && stored.at("/status/versions").isEmpty()
           && version(stored).equals(version(owner()));

@@ -213,4 +213,10 @@ public final class AzureClusterController extends InfraClusterController<AzureCl
         || (change instanceof AzureMachine machine && !InfraContract.isMachineProvisioned(machine))
         || change instanceof AzureClusterIdentity;
   }
+
+  /** The Secrets with azure.json are not in Azure, and follow any edit. */
+  @Override
+  protected boolean isMain(PartState part) {
+    return !part.kind().equals(PartKeys.CONFIG);
+  }
 }

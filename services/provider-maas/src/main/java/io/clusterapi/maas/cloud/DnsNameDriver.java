@@ -3,6 +3,7 @@ package io.clusterapi.maas.cloud;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.maas.planning.Params;
 import io.clusterapi.maas.planning.PartKinds;
 import io.clusterapi.model.Mapper;
@@ -104,12 +105,13 @@ final class DnsNameDriver extends DescribedDriver {
         && failure.getMessage().contains("No Domain matches");
   }
 
-  private static CloudException noDomain(String fqdn) {
-    return MaasFailures.exception(
-        Category.NOT_YET,
-        "",
-        "MAAS has no domain %s: create it there, or create the cluster again with another spec.dnsDomain"
-            .formatted(fqdn.substring(fqdn.indexOf('.') + 1)));
+  /** A rejection that is retried, since somebody may still create the domain. */
+  private static OperationFailure noDomain(String fqdn) {
+    return OperationFailure.transientProblem(
+        "InvalidRequest",
+        "MAAS has no domain %s: create it there, or correct spec.dnsDomain"
+            .formatted(fqdn.substring(fqdn.indexOf('.') + 1)),
+        null);
   }
 
   @Override

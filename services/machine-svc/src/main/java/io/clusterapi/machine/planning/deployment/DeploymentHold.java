@@ -281,7 +281,7 @@ final class DeploymentHold {
 
   /** No hold protects a set without instances. A new version still needs its permit. */
   private boolean isCorrected(MachineSet set) {
-    return RolloutPlanner.isRejected(set, Machines.of(snapshot))
+    return RolloutPlanner.isRejected(deployment, set, Machines.of(snapshot))
         && findNewVersion(List.of(set)) == null;
   }
 

@@ -7,6 +7,7 @@ import io.clusterapi.machine.planning.state.Deployments;
 import io.clusterapi.machine.planning.state.MachineReason;
 import io.clusterapi.machine.planning.state.Objects;
 import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.conditions.Fault;
 import io.clusterapi.model.conditions.Stalled;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachineDeploymentSpec;
@@ -52,7 +53,7 @@ final class RolloutPlanner {
     Map<String, Integer> wanted = new LinkedHashMap<>();
     Map<String, Note> notes = new LinkedHashMap<>();
     old.stream()
-        .filter(set -> isRejected(set, machines))
+        .filter(set -> isRejected(deployment, set, machines))
         .forEach(set -> scale(set, 0, wanted, notes, "the cloud has rejected its Machines"));
     if (!wanted.isEmpty()) {
       return new Scaling(wanted, notes);
@@ -246,10 +247,19 @@ final class RolloutPlanner {
     return machines.controlledBy(set).staying().count(MachineTraits::isAvailable);
   }
 
-  /** Whether the set has no instance because the cloud rejects its template. */
-  static boolean isRejected(MachineSet set, Machines machines) {
+  /**
+   * Whether the set has no instance because the cloud rejects its template. A failure that may
+   * pass, such as a missing image, counts only in a deployment that has never been available.
+   */
+  static boolean isRejected(MachineDeployment deployment, MachineSet set, Machines machines) {
     Machines own = machines.controlledBy(set);
+    boolean neverRan =
+        deployment.getStatus() != null
+            && deployment.getStatus().conditions != null
+            && Fault.wasNeverAvailable(
+                deployment.getStatus().conditions, deployment.getMetadata().getCreationTimestamp());
     return !own.any(MachineTraits::hasHost)
-        && own.any(machine -> Conditions.isTrue(machine.conditions(), Stalled.TYPE));
+        && own.any(
+            machine -> Conditions.has(machine.conditions(), neverRan ? Fault.TYPE : Stalled.TYPE));
   }
 }

@@ -99,7 +99,7 @@ final class AzureClusterRules implements Rules {
     if (!object.at("/metadata/annotations").has(Groups.MANAGED_BY_ANNOTATION)) {
       AzureIgnoredSettings.check(object, existing, problems);
     }
-    existing.filter(NotCreated::mayHaveAny).ifPresent(old -> update(object, old, problems));
+    existing.filter(NotCreated::mayHaveMain).ifPresent(old -> update(object, old, problems));
   }
 
   /** Upstream writes unused objects with empty names. */
