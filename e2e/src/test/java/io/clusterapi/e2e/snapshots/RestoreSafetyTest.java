@@ -104,6 +104,9 @@ class RestoreSafetyTest {
     }
 
     // The restore waits for so long that the pauses of the link to the cluster have grown.
+    ObjectNode consent = Mapper.json().createObjectNode();
+    consent.withObject("/metadata/annotations").put(Protection.ALLOW_DELETION, "true");
+    stack.api().patch(AWS, TEMPLATE, NAMESPACE, "lost-control-plane", consent);
     new RawApi(stack.local()).forceDelete(TEMPLATE, NAMESPACE, "lost-control-plane");
     restore(cluster, 0, " --wait=false --waive cloud");
     await()

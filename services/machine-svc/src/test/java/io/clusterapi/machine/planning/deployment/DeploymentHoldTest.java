@@ -63,6 +63,8 @@ class DeploymentHoldTest {
   void aWindowClosesWithoutAWordAndOnlyBegunReplacementsFinish(int surge, int unavailable) {
     heldUpgrade(surge, unavailable);
     tell(Permits.until(world.deployment(), world.cluster.now().plusSeconds(1)));
+    world.findTemplates();
+    world.react();
     world.cluster.advance(Duration.ofSeconds(1));
     world.settle(
         new Random(1),

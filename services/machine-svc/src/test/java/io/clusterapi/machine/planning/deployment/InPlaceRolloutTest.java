@@ -11,6 +11,7 @@ import io.clusterapi.loop.plan.InPlaceUpdater.Verdict;
 import io.clusterapi.loop.testing.Samples;
 import io.clusterapi.machine.planning.World;
 import io.clusterapi.machine.planning.machine.MachineUpdate;
+import io.clusterapi.machine.planning.set.TemplateCheck;
 import io.clusterapi.machine.planning.state.Labels;
 import io.clusterapi.machine.planning.state.Objects;
 import io.clusterapi.model.Mapper;
@@ -321,7 +322,11 @@ class InPlaceRolloutTest {
   }
 
   private String operationOf(HasMetadata owner) {
-    return world.cluster.operations(owner.getMetadata().getUid()).get(0).id();
+    return world.cluster.operations(owner.getMetadata().getUid()).stream()
+        .filter(operation -> !operation.type().equals(TemplateCheck.OPERATION))
+        .findFirst()
+        .orElseThrow()
+        .id();
   }
 
   private String rollingOut() {
