@@ -1,8 +1,11 @@
 package io.clusterapi.provider.contract;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.clusterapi.http.InternalCall;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.usage.ObjectUser;
 import io.clusterapi.simulator.Simulator;
 import io.clusterapi.simulator.SimulatorSettings;
 import io.quarkus.test.common.QuarkusTestResourceLifecycleManager;
@@ -64,17 +67,21 @@ public abstract class SimulatedSurroundings implements QuarkusTestResourceLifecy
     }
     secrets.createContext(
         "/api/v1/namespaces/",
-        exchange -> {
-          byte[] answer = answer(exchange.getRequestURI().getPath());
-          exchange.getResponseHeaders().add("Content-Type", "application/json");
-          exchange.sendResponseHeaders(200, answer.length);
-          exchange.getResponseBody().write(answer);
-          exchange.close();
-        });
+        exchange -> send(exchange, answer(exchange.getRequestURI().getPath())));
+    secrets.createContext(
+        InternalCall.PATH + ObjectUser.CALL,
+        exchange -> send(exchange, "{\"users\":[]}".getBytes(StandardCharsets.UTF_8)));
     secrets.start();
     Map<String, String> all = new HashMap<>(settings(simulator));
     all.put("capi.services.controlplane.url", "http://127.0.0.1:" + secrets.getAddress().getPort());
     return all;
+  }
+
+  private static void send(HttpExchange exchange, byte[] answer) throws IOException {
+    exchange.getResponseHeaders().add("Content-Type", "application/json");
+    exchange.sendResponseHeaders(200, answer.length);
+    exchange.getResponseBody().write(answer);
+    exchange.close();
   }
 
   private byte[] answer(String path) {

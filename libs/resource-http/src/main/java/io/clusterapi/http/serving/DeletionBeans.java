@@ -17,7 +17,6 @@ import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
-import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.UsedObject;
 import io.clusterapi.model.operations.Protection;
 import io.clusterapi.model.usage.ObjectUser;
@@ -119,7 +118,9 @@ class DeletionBeans {
     return new HoldWatch(vertx, store, guard, fence, clock);
   }
 
-  /** A provider that is not part of the installation has no users. */
+  /**
+   * A service without an address has no users. A provider's settings may lack the core services.
+   */
   private static Uni<List<ObjectUser>> ask(ServiceClient client, Owner owner, UsedObject used) {
     return Uni.createFrom()
         .completionStage(
@@ -136,8 +137,7 @@ class DeletionBeans {
         .onFailure(
             failure ->
                 failure instanceof ServiceClient.Failure known
-                    && known.problem() == ServiceClient.Problem.OwnerUnknown
-                    && ProviderCatalog.of(owner).isPresent())
+                    && known.problem() == ServiceClient.Problem.OwnerUnknown)
         .recoverWithItem(List.of());
   }
 
