@@ -136,7 +136,9 @@ public record KafkaSetup(
       if (!admin.listTopics().names().get().contains(topic)) {
         admin
             .createTopics(
-                List.of(new NewTopic(topic, partitions, replication)),
+                List.of(
+                    new NewTopic(topic, partitions, replication)
+                        .configs(TopicCreation.settingsByTopic().get(topic))),
                 new CreateTopicsOptions().validateOnly(true))
             .all()
             .get();
