@@ -74,13 +74,13 @@ public final class Fault {
   }
 
   /**
-   * Whether an owner of Machines has never been available. Its first status follows its creation
-   * within seconds.
+   * Whether an owner of Machines has been unavailable since its first status. The condition {@code
+   * Deleting} has the time of that status, since it does not change before the deletion.
    */
-  public static boolean wasNeverAvailable(List<Condition> conditions, String createdAt) {
+  public static boolean wasNeverAvailable(List<Condition> conditions) {
     return Conditions.isFalse(conditions, "Available")
+        && Conditions.isFalse(conditions, "Deleting")
         && Conditions.lastTransition(conditions, "Available")
-            .filter(since -> since.isBefore(Instant.parse(createdAt).plusSeconds(5)))
-            .isPresent();
+            .equals(Conditions.lastTransition(conditions, "Deleting"));
   }
 }

@@ -65,9 +65,7 @@ public final class TopologyHold {
           stored.path("kind").asText().equals("MachinePool")
               ? Conditions.has(conditions, Fault.TYPE)
               : Conditions.isTrue(conditions, Stalled.TYPE)
-                  || (Conditions.has(conditions, Fault.TYPE)
-                      && Fault.wasNeverAvailable(
-                          conditions, stored.at("/metadata/creationTimestamp").asText()));
+                  || (Conditions.has(conditions, Fault.TYPE) && Fault.wasNeverAvailable(conditions));
       return failed
           && stored.at("/status/versions").isEmpty()
           && version(stored).equals(version(owner()));

@@ -256,8 +256,7 @@ final class RolloutPlanner {
     boolean neverRan =
         deployment.getStatus() != null
             && deployment.getStatus().conditions != null
-            && Fault.wasNeverAvailable(
-                deployment.getStatus().conditions, deployment.getMetadata().getCreationTimestamp());
+            && Fault.wasNeverAvailable(deployment.getStatus().conditions);
     return !own.any(MachineTraits::hasHost)
         && own.any(
             machine -> Conditions.has(machine.conditions(), neverRan ? Fault.TYPE : Stalled.TYPE));
