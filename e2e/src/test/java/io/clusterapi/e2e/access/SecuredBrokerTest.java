@@ -52,6 +52,7 @@ class SecuredBrokerTest {
   private static final String PASSWORD = "a \"quoted\" \\ password";
 
   @TempDir static Path directory;
+  private static KafkaSettings secured;
   private static EmbeddedKafka broker;
   private static Admin superuser;
   private static TopicUsers users;
@@ -77,19 +78,19 @@ class SecuredBrokerTest {
     external =
         new TopicEndpoint(
             "localhost:" + port, true, Optional.of(Files.readString(ca.certificate())));
-    broker =
-        EmbeddedKafka.start(
-            settings.withSecurity(
-                Optional.of(
-                    new BrokerSecurity(
-                        PASSWORD,
-                        Optional.of(
-                            new BrokerSecurity.ExternalListener(
-                                "127.0.0.1",
-                                "localhost",
-                                port,
-                                server.certificate(),
-                                server.key()))))));
+    secured =
+        settings.withSecurity(
+            Optional.of(
+                new BrokerSecurity(
+                    PASSWORD,
+                    Optional.of(
+                        new BrokerSecurity.ExternalListener(
+                            "127.0.0.1", "localhost", port, server.certificate(), server.key())))));
+    start();
+  }
+
+  private static void start() {
+    broker = EmbeddedKafka.start(secured);
     superuser = Admin.create(asSuperuser(PASSWORD));
     users = new TopicUsers(superuser);
   }
@@ -170,6 +171,23 @@ class SecuredBrokerTest {
     }
     assertThatThrownBy(() -> connect(login(first)))
         .hasCauseInstanceOf(SaslAuthenticationException.class);
+  }
+
+  @Test
+  void revokedUsersTakeNoOtherUserAlongAtARestart() throws Exception {
+    TopicUsers.Credentials kept = create("kept", TopicRole.submitter);
+    // Kafka replays its users in the order of a hash, and a revoked one must come first.
+    for (int i = 0; i < 30; i++) {
+      users.revoke(create("former", TopicRole.reader).user().name());
+      await().until(() -> users.list().stream().noneMatch(user -> user.name().equals("former")));
+    }
+    List<TopicUsers.TopicUser> before = users.list();
+
+    stop();
+    start();
+
+    assertThat(users.list()).isEqualTo(before);
+    send(login(kept), MANIFESTS);
   }
 
   @Test

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
-import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.clients.admin.UserScramCredentialsDescription;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.acl.AccessControlEntryFilter;
@@ -32,7 +32,10 @@ import org.apache.kafka.common.resource.ResourceType;
  * The users of the topics, which Kafka stores as SCRAM credentials and ACLs.
  *
  * <p>A login is the user's name with a random suffix. Kafka keeps a connection open after its
- * password is deleted, so a new user of the same name would otherwise restore its access.
+ * password has changed, so a new user of the same name would otherwise restore its access.
+ *
+ * <p>A revoked login stays, with a password that nobody knows. When Kafka 4.1 replays the deletion
+ * of a credential at its start, it can drop all other credentials too ({@code ScramDelta.apply}).
  */
 public record TopicUsers(Admin admin) {
   private static final Pattern LOGIN = Pattern.compile("[a-z0-9-]+\\.[0-9a-f]{8}");
@@ -41,6 +44,9 @@ public record TopicUsers(Admin admin) {
 
   /** Kafka's minimum. The passwords are random, so more would add nothing. */
   private static final int ITERATIONS = 4096;
+
+  /** Marks a revoked login. The iterations are all that Kafka shows of a credential. */
+  private static final int REVOKED_ITERATIONS = ITERATIONS + 1;
 
   private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -64,7 +70,7 @@ public record TopicUsers(Admin admin) {
     }
   }
 
-  /** The password is stored first and deleted last, so {@link #list} finds each owner of ACLs. */
+  /** The password is stored first and revoked last, so {@link #list} finds each owner of ACLs. */
   public Credentials create(String name, Set<TopicRole> roles) {
     Names.dnsLabel(name)
         .ifPresent(
@@ -79,14 +85,7 @@ public record TopicUsers(Admin admin) {
           "For a new password or other roles, revoke it first: ./capi topic-user revoke " + name);
     }
     TopicUser user = new TopicUser(name + "." + randomHex(4), roles.stream().sorted().toList());
-    String password = randomHex(24);
-    await(
-        admin
-            .alterUserScramCredentials(
-                List.of(
-                    new UserScramCredentialUpsertion(
-                        user.login(), new ScramCredentialInfo(MECHANISM, ITERATIONS), password)))
-            .all());
+    String password = setRandomPassword(user, ITERATIONS);
     Set<AclBinding> acls = new HashSet<>();
     roles.forEach(role -> acls.addAll(role.acls(user.login())));
     acls.add(
@@ -100,7 +99,9 @@ public record TopicUsers(Admin admin) {
 
   public List<TopicUser> list() {
     Set<AclBinding> acls = Set.copyOf(await(admin.describeAcls(AclBindingFilter.ANY).values()));
-    return await(admin.describeUserScramCredentials().users()).stream()
+    return await(admin.describeUserScramCredentials().all()).values().stream()
+        .filter(each -> !isRevoked(each))
+        .map(UserScramCredentialsDescription::name)
         .filter(LOGIN.asMatchPredicate())
         .sorted()
         .map(
@@ -133,12 +134,25 @@ public record TopicUsers(Admin admin) {
                               AclOperation.ANY,
                               AclPermissionType.ANY))))
               .all());
-      await(
-          admin
-              .alterUserScramCredentials(
-                  List.of(new UserScramCredentialDeletion(user.login(), MECHANISM)))
-              .all());
+      setRandomPassword(user, REVOKED_ITERATIONS);
     }
+  }
+
+  private String setRandomPassword(TopicUser user, int iterations) {
+    String password = randomHex(24);
+    await(
+        admin
+            .alterUserScramCredentials(
+                List.of(
+                    new UserScramCredentialUpsertion(
+                        user.login(), new ScramCredentialInfo(MECHANISM, iterations), password)))
+            .all());
+    return password;
+  }
+
+  private static boolean isRevoked(UserScramCredentialsDescription user) {
+    return user.credentialInfos().stream()
+        .anyMatch(credential -> credential.iterations() == REVOKED_ITERATIONS);
   }
 
   private List<TopicUser> named(String name) {
