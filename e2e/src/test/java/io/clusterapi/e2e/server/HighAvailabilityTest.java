@@ -84,6 +84,7 @@ class HighAvailabilityTest {
 
     assertThat(root.run("systemctl list-units 'capi-*'"))
         .doesNotContain("capi-kafka", "capi-postgres");
+    assertThat(root.run("journalctl -u capi-postgres | tail -5")).doesNotContain("abnormal");
     root.run("capi dlq list");
   }
 

@@ -37,9 +37,7 @@ public record Systemd(InstallLayout layout, Host host) {
   /** Writes the units, removes our others, and enables the start at boot. Drop-ins stay. */
   void install(Map<String, String> units) {
     SystemFiles files = new SystemFiles(host);
-    installedUnits().stream()
-        .filter(name -> !units.containsKey(name))
-        .forEach(name -> files.delete(layout.units().resolve(name)));
+    installedUnits().stream().filter(name -> !units.containsKey(name)).forEach(this::delete);
     units.forEach((name, text) -> files.write(layout.units().resolve(name), text, "rw-r--r--"));
     systemctl("daemon-reload", List.of());
     systemctl("enable", List.of(TARGET));
@@ -51,17 +49,19 @@ public record Systemd(InstallLayout layout, Host host) {
     if (hasTarget()) {
       systemctl("disable", List.of(TARGET));
     }
-    for (String name : installedUnits()) {
-      // This fails for a unit that systemd has already unloaded.
-      host.run("systemctl", "reset-failed", name);
-      new SystemFiles(host).delete(layout.units().resolve(name));
-    }
+    installedUnits().forEach(this::delete);
     systemctl("daemon-reload", List.of());
+  }
+
+  private void delete(String unit) {
+    // This fails for a unit that systemd has already unloaded.
+    host.run("systemctl", "reset-failed", unit);
+    new SystemFiles(host).delete(layout.units().resolve(unit));
   }
 
   /** Starts the units that do not run. It does not wait until they are ready. */
   public void start() {
-    systemctl("start", List.of(TARGET));
+    systemctl("start", installedUnits());
   }
 
   public void start(Component component) {

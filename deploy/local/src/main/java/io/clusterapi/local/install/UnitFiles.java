@@ -76,6 +76,8 @@ record UnitFiles(InstallLayout layout, Options options, Optional<Path> javaHome)
     lines.add("[Unit]");
     lines.add("Description=Cluster API on Kafka: " + component.id());
     lines.add("PartOf=" + Systemd.TARGET);
+    // Units stop in reverse order, so "systemctl stop" of the target waits for every process.
+    lines.add("After=" + Systemd.TARGET);
     lines.add("Wants=network-online.target");
     lines.add("After=network-online.target remote-fs.target");
     options.components().stream()
