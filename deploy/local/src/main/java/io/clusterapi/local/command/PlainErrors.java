@@ -10,6 +10,7 @@ import io.clusterapi.model.manifest.ManifestInvalid;
 import io.clusterapi.schemas.WrongSetting;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine;
@@ -48,6 +49,10 @@ final class PlainErrors implements IExecutionExceptionHandler {
         failure.getMessage() == null
             ? PlainWords.known(failure).orElse("This is a fault of the product.")
             : PlainWords.withoutClasses(failure.getMessage()) + PlainWords.inBrackets(failure);
+    // A full disk or a missing permission is no bug.
+    if (failure instanceof UncheckedIOException && PlainWords.known(failure).isPresent()) {
+      return what;
+    }
     Path file = StateFolder.standard(capi.project()).resolve("logs/capi.log");
     try {
       Files.createDirectories(file.getParent());
