@@ -225,22 +225,24 @@ final class AccessChecks {
 
   /** 000 is a failed connection: the other scheme, or a missing client certificate. */
   private void requireHttpLogin(String address, String port) {
+    assertThat(askAsGuest("GET", address, port)).isSubsetOf("000", "401", "403", "404");
+    // The web UI and the simulated clusters have paths that take no POST from anybody.
+    assertThat(askAsGuest("POST", address, port)).isSubsetOf("000", "401", "403", "404", "405");
+  }
+
+  private List<String> askAsGuest(String method, String address, String port) {
     String codes =
         server
             .guest()
             .attempt(
                 """
-  for method in GET POST; do
-    curl -sk -m 5 -X $method -o /dev/null -w '%%{http_code} ' \\
-      '{http,https}://%s:%s/{q/metrics,q/health,q/info,q/targets,api/v1/secrets,internal/v1/namespaces,ledger,faults}' || true
-  done
+  curl -sk -m 5 -X %s -o /dev/null -w '%%{http_code} ' \\
+    '{http,https}://%s:%s/{q/metrics,q/health,q/info,q/targets,api/v1/secrets,internal/v1/namespaces,ledger,faults}'
   """
-                    .formatted(address, port))
+                    .formatted(method, address, port))
             .output();
-    assertThat(codes.split(" "))
-        .as("the status codes of port %s", port)
-        .hasSize(32)
-        .isSubsetOf("000", "401", "403", "404", "405");
+    assertThat(codes.split(" ")).as("the status codes of port %s", port).hasSize(16);
+    return List.of(codes.split(" "));
   }
 
   /** Restarts the installation behind nginx, with the manual's configuration. */

@@ -239,9 +239,9 @@ class InstallationTest {
       try {
         writer.awaitFailure();
         root.eventually("journalctl -u capi-kafka -u capi-postgres | grep -c 'No space left'");
-        // Each start of these now meets the full disk.
+        // PostgreSQL can start on a full disk, and Kafka cannot.
         root.attempt("systemctl kill --signal=KILL capi-postgres capi-kafka");
-        root.eventually("test $(systemctl show --property=NRestarts --value capi-postgres) -ge 3");
+        root.eventually("test $(systemctl show --property=NRestarts --value capi-kafka) -ge 3");
         root.fail("capi status");
       } finally {
         server.freeDisk();
