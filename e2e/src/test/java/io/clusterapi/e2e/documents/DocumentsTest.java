@@ -30,7 +30,7 @@ class DocumentsTest {
 
   static List<Path> documents() throws IOException {
     List<Path> all = new ArrayList<>();
-    for (String one : new String[] {"README.md", "CONTRIBUTING.md"}) {
+    for (String one : new String[] {"README.md", "CONTRIBUTING.md", "SECURITY.md"}) {
       all.add(ROOT.resolve(one));
     }
     try (Stream<Path> files = Files.walk(ROOT.resolve("docs"))) {

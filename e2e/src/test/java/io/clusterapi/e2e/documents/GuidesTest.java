@@ -59,12 +59,12 @@ class GuidesTest {
   }
 
   @Test
-  void theReadmeLeadsToEveryGuide() throws IOException {
-    String readme = Manual.text(Manual.ROOT.resolve("README.md"));
+  void theIndexLeadsToEveryGuide() throws IOException {
+    String index = Manual.text(Manual.ROOT.resolve("docs/README.md"));
 
     assertThat(guides())
-        .filteredOn(guide -> !readme.contains("(docs/guide/" + guide.getFileName()))
-        .as("guides without a link in README.md")
+        .filteredOn(guide -> !index.contains("(guide/" + guide.getFileName()))
+        .as("guides without a link in docs/README.md")
         .isEmpty();
   }
 

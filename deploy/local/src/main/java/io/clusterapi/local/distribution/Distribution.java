@@ -25,6 +25,7 @@ public record Distribution(Path project, String version) {
   private static final List<String> DOCUMENTS =
       List.of(
           "README.md",
+          "SECURITY.md",
           "LICENSE",
           "examples",
           "docs",

@@ -55,6 +55,7 @@ class DistributionTest {
           "capi",
           "clusterctl/clusterctl",
           "README.md",
+          "SECURITY.md",
           "LICENSE",
           "examples/a",
           "schemas/asyncapi.yaml",
