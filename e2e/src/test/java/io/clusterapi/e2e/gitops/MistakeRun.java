@@ -57,11 +57,12 @@ final class MistakeRun {
   }
 
   /**
-   * @param references for each flavor, the inventory of a cluster that saw no mistake; a missing
-   *     one is added
+   * @param references for each flavor with and without a window, the inventory of a cluster that
+   *     saw no mistake; a missing one is added
    */
   void play(Map<String, Map<String, Long>> references) throws Exception {
-    String flavor = files.provider() + "/" + files.flavor();
+    // Under a window, a pool keeps its rendered spec in a further Secret.
+    String flavor = files.provider() + "/" + files.flavor() + "/" + (plan.moment() == Moment.HOLD);
     if (plan.moment() != Moment.CREATION || !references.containsKey(flavor)) {
       converge("the creation", commit(Recipe.KUBERNETES, true), false);
       references.computeIfAbsent(flavor, any -> takeInventory());
@@ -269,6 +270,7 @@ final class MistakeRun {
             stack.api().list(kind.apiVersion(), kind.kind(), files.name()).items()) {
           items.add(
               kind.kind()
+                  + (kind.kind().equals("Secret") ? " of " + describeOwner(object) : "")
                   + (object.path("metadata").has("deletionTimestamp") ? " in deletion" : "")
                   + ((object.at("/metadata/name") + " " + object.path("spec"))
                           .contains(Mistake.TYPO)
@@ -284,6 +286,10 @@ final class MistakeRun {
     }
     return items.stream()
         .collect(Collectors.groupingBy(item -> item, TreeMap::new, Collectors.counting()));
+  }
+
+  private static String describeOwner(ObjectNode object) {
+    return object.at("/metadata/ownerReferences/0/kind").asText("the user");
   }
 
   private boolean isServed(Kind kind) {

@@ -46,7 +46,10 @@ public record HelmStub(KubernetesClient client, String namespace, String release
       throws IOException {
     Vertx vertx =
         NameServers.vertx(
-            Service.current().config().getValues("capi.workload.dns-servers", String.class));
+            Service.current()
+                .config()
+                .getOptionalValues("capi.workload.dns-servers", String.class)
+                .orElse(List.of()));
     try (KubernetesClient client =
         new KubernetesClientBuilder()
             .withHttpClientFactory(new VertxHttpClientFactory(vertx))
