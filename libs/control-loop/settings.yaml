@@ -17,7 +17,7 @@ PostgreSQL:
 Services with a store:
   capi.secrets.key-file:
     default: none, required where Secrets are stored
-    meaning: File with 32 random bytes in base64, the key Secrets are encrypted with; without it they cannot be read again. It has [several lines](../guide/plane-keys.md#the-key-of-stored-secrets) after a rotation.
+    meaning: File with 32 random bytes in base64, the key Secrets are encrypted with; without it they cannot be read again. It has [several lines](../guide/plane-keys.md#the-secret-encryption-key) after a rotation.
   capi.feature-level.raise-at-start: Whether a service raises its [feature level](../guide/kubernetes.md#upgrade) when it starts; only for installations that stop all services for an upgrade. The local stack sets `true`.
   capi.replicas.active: Whether [all processes of a service work](../guide/replicas.md).
   capi.leadership.candidate: With `false`, the process checks its settings and forwards requests, but never leads or migrates; `clusterctl upgrade apply` tries a new version this way.

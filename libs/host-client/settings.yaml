@@ -1,6 +1,6 @@
 # The meaning of this module's settings, for docs/reference/settings.md: see CONTRIBUTING.md.
 Gateway:
-  capi.host.enabled: 'Whether the API server of a Kubernetes cluster passes requests on to the gateway: see [API](../guide/api.md#through-the-api-server-of-a-cluster); bridge-svc needs `true`.'
+  capi.host.enabled: 'Whether the API server of a Kubernetes cluster passes requests on to the gateway: see [API](../guide/api.md#access-through-a-host-cluster); bridge-svc needs `true`.'
   capi.host.url:
     default: of the Pod's cluster
     meaning: Address of that API server.

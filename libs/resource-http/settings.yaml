@@ -3,7 +3,7 @@ All services:
   capi.http.max-body: Most bytes of a request body, and of a submission on `capi.manifests.v1`; larger ones get 413.
   capi.internal.token-file:
     default: none, required
-    meaning: File with the secret the services of an installation share, at least 16 characters; [several](../guide/plane-keys.md#the-services-token) during a rotation. With this secret, a client can make requests on behalf of any user.
+    meaning: File with the secret the services of an installation share, at least 16 characters; [several](../guide/plane-keys.md#the-internal-token) during a rotation. With this secret, a client can make requests on behalf of any user.
   capi.monitoring.token-file: File with the bearer tokens for [metrics and health details](../guide/external-access.md#prometheus), one on each line. Without it, they need no credentials. An installation sets it.
   capi.internal.tls.certificate: PEM file with the certificate by which the [services know each other](../guide/configuration.md#tls-between-services).
   capi.internal.tls.key: PEM file with the key of `capi.internal.tls.certificate`, not encrypted.

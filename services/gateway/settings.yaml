@@ -15,7 +15,7 @@ Gateway:
     default: none, required without a host cluster
     meaning: 'PEM file with the authority whose client certificates are users: common name is the user, organizations are the groups.'
   capi.gateway.tokens-file: 'Bearer tokens, a line each: `token,user,uid,"group1,group2"`.'
-  capi.gateway.roles-file: 'Who may do what: see [API](../guide/api.md#who-may-do-what); without it, users outside `capi:admins` have only the rights of RoleBindings.'
+  capi.gateway.roles-file: 'Who may do what: see [API](../guide/api.md#authentication-and-authorization); without it, users outside `capi:admins` have only the rights of RoleBindings.'
   capi.gateway.shutdown-timeout: How long the gateway waits for open requests after `capi.http.shutdown-delay`; the Kubernetes manifests set it.
   capi.gateway.check-references: 'Whether a writer must be allowed to read the Secrets and ConfigMaps that the object names: see [API](../guide/api.md#references).'
   capi.oidc.issuer: OpenID Connect issuer whose ID tokens are accepted as bearer tokens, beside the tokens file.

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class FirstClusterTest {
   private static final String PAGE = "first-cluster.md";
-  private static final List<Step> MAKING = Page.read(PAGE).steps("Make the cluster");
+  private static final List<Step> MAKING = Page.read(PAGE).steps("Create the cluster");
   private static final List<String> CLOUDS = List.of("aws", "azure", "vsphere", "maas");
 
   @TempDir Path folder;
@@ -103,7 +103,7 @@ class FirstClusterTest {
       reader.follow(PAGE, "Describe the cluster");
       reader.type("sed -i s/127.77.0.12/%s/ first.yaml".formatted(EndpointAddresses.next()));
       if (!cloud.equals("maas")) {
-        reader.follow(PAGE, "Grant the rights");
+        reader.follow(PAGE, "Grant the permissions");
       }
       String checked = reader.take(MAKING.get(0));
       if (cloud.equals("aws")) {

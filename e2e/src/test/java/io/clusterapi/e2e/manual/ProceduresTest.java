@@ -80,7 +80,7 @@ class ProceduresTest {
         names(listSnapshots().stream().filter(OperationObjects::isTakenByRestore).toList()).get(0);
     assertThat(mistake).containsPattern("Restored: .*" + last);
 
-    reader.with("LAST_SNAPSHOT", last + " --yes").follow("restore.md", "The way back");
+    reader.with("LAST_SNAPSHOT", last + " --yes").follow("restore.md", "Roll back a restore");
     assertThat(readData(demo)).contains("precious", "newer");
   }
 
@@ -104,10 +104,10 @@ class ProceduresTest {
     String token = Files.readString(state.internalToken()).strip();
     Map<String, String> secrets = demo.keys();
 
-    reader.follow("plane-keys.md", "The key of stored Secrets");
+    reader.follow("plane-keys.md", "The Secret encryption key");
     stack.local().kill(Component.CONTROL_PLANE);
     stack.local().startService(Component.CONTROL_PLANE);
-    reader.follow("plane-keys.md", "The services' token");
+    reader.follow("plane-keys.md", "The internal token");
 
     assertThat(Files.readAllLines(state.secretsKey())).hasSize(1).doesNotContain(key);
     assertThat(Files.readAllLines(state.internalToken())).hasSize(1).doesNotContain(token);
@@ -126,7 +126,7 @@ class ProceduresTest {
     reader.take(protection.get(1));
 
     reader.follow(deletion);
-    reader.follow("deletion.md", "The way back");
+    reader.follow("deletion.md", "Cancel the deletion");
     assertThat(stack.api().names(OperationObjects.API_VERSION, "DeletionRequest", NAMESPACE))
         .isEmpty();
 
@@ -160,7 +160,7 @@ class ProceduresTest {
     try (Stack fresh = stack.secondPlane()) {
       reader.type("export KUBECONFIG=" + fresh.local().kubeconfig());
       reader.follow(
-          Page.read("backup.md").steps("Restore the plane").stream()
+          Page.read("backup.md").steps("Restore the management plane").stream()
               .map(step -> step.endingWith(3))
               .toList());
       assertThat(reader.follow("backup.md", "Held clusters")).contains("would create");

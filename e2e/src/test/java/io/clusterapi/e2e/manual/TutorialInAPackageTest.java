@@ -76,8 +76,8 @@ class TutorialInAPackageTest {
     reader.type("kubectl delete rolloutpolicy fleet");
     reader.follow("rotation.md", "Rotate the keys");
     reader.with(":" + port, ":" + (port + offset));
-    reader.follow("plane-keys.md", "The key of stored Secrets");
-    reader.follow("plane-keys.md", "The services' token");
+    reader.follow("plane-keys.md", "The Secret encryption key");
+    reader.follow("plane-keys.md", "The internal token");
     reader.take(end.get(0));
 
     assertThat(reader.type("./capi ledger --live")).isEqualTo("empty\n");

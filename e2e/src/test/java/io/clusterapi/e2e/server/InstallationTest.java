@@ -146,8 +146,7 @@ class InstallationTest {
     try {
       access.useCompanyCertificateAndOpenTopics();
     } finally {
-      admin.run("sudo capi kubeconfig --external > capi.kubeconfig");
-      SITE.client().write("capi.kubeconfig", admin.read("capi.kubeconfig"));
+      exportKubeconfig();
     }
     access.aReplacedCertificateNeedsNoRestart();
   }
@@ -176,8 +175,8 @@ class InstallationTest {
       reader.with(
           "http://",
           "--cacert pki/internal/ca.crt --cert pki/internal/service.crt --key pki/internal/service.key https://");
-      reader.follow("plane-keys.md", "The key of stored Secrets");
-      reader.follow("plane-keys.md", "The services' token");
+      reader.follow("plane-keys.md", "The Secret encryption key");
+      reader.follow("plane-keys.md", "The internal token");
     }
     assertThat(root.run(keys).lines()).doesNotContainAnyElementsOf(before);
     root.run("capi kubeconfig demo");
@@ -262,7 +261,12 @@ class InstallationTest {
   @Test
   @Order(13)
   void clientsWorkThroughAReverseProxy() throws IOException {
-    access.worksBehindAReverseProxy();
+    try {
+      access.worksBehindAReverseProxy();
+    } finally {
+      // The client certificate of the earlier kubeconfig does not pass the proxy.
+      exportKubeconfig();
+    }
   }
 
   @Test
@@ -293,6 +297,11 @@ class InstallationTest {
     admin.run("sudo capi uninstall --purge --force");
     assertThat(root.run("ls -A /var/lib/capi; find /etc /opt /var/backups -name 'capi*'"))
         .isEmpty();
+  }
+
+  private static void exportKubeconfig() {
+    admin.run("sudo capi kubeconfig --external > capi.kubeconfig");
+    SITE.client().write("capi.kubeconfig", admin.read("capi.kubeconfig"));
   }
 
   /** A new worker needs every process. */

@@ -65,10 +65,10 @@ class TakeoverTest {
     assumeTrue(Files.isDirectory(store), "needs the released stores");
     Server server = SITE.start("old");
     Login admin = server.admin();
-    server.upload(store.resolve("state.tar.xz"), "state.tar.xz");
-    admin.run(
-        "sudo dpkg -i %s; mkdir capi-0.6.0; tar -xf state.tar.xz -C capi-0.6.0"
-            .formatted(SITE.deb()));
+    // The server has no xz.
+    SITE.client().run("mkdir old; tar -xf '%s' -C old".formatted(store.resolve("state.tar.xz")));
+    server.upload(SITE.clientHome().resolve("old"), "capi-0.6.0");
+    admin.run("sudo dpkg -i " + SITE.deb());
     admin.write(
         "capi-0.6.0/capi.properties",
         "capi.snapshots.folder=/home/admin/capi-0.6.0/.local/data/snapshots\n");
