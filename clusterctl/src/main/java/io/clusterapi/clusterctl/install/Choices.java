@@ -200,10 +200,22 @@ public record Choices(
 
   /** The image to run in place of one that the manifests name. */
   String image(String named) {
-    boolean own = named.startsWith("clusterapi/");
+    boolean own = isOwn(named);
     String repository = own ? imageRepository : serverImageRepository;
     String tagged =
         own && !imageTag.isEmpty() ? named.substring(0, named.indexOf(':') + 1) + imageTag : named;
     return repository.isEmpty() ? tagged : repository + "/" + tagged;
+  }
+
+  /**
+   * Whether nodes must not pull an image that the manifests name. Without a repository, they would
+   * take our images from a public account that is not ours, whose owner would get all keys.
+   */
+  boolean mustBePreloaded(String named) {
+    return isOwn(named) && imageRepository.isEmpty();
+  }
+
+  private static boolean isOwn(String image) {
+    return image.startsWith("clusterapi/");
   }
 }

@@ -6,8 +6,12 @@ import java.util.stream.Stream;
 
 /** Reads from the status of Kubernetes objects whether they are ready, and why not. */
 final class Readiness {
+  private static final String NOT_PRELOADED = "ErrImageNeverPull";
   private static final Set<String> CANNOT_START =
-      Set.of("ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull");
+      Set.of("ImagePullBackOff", "InvalidImageName", NOT_PRELOADED);
+  private static final String PUSH_IMAGES =
+      "\nPush the images with ./capi images --push REGISTRY, and add --image-repository REGISTRY."
+          + " Without that flag, every node must already have the images.";
 
   private Readiness() {}
 
@@ -70,10 +74,12 @@ final class Readiness {
   private static String whyWaiting(JsonNode object, JsonNode container) {
     JsonNode waiting = container.at("/state/waiting");
     if (waiting.isObject()) {
-      return "%s (%s)"
+      String reason = waiting.path("reason").asText();
+      return "%s (%s)%s"
           .formatted(
-              waiting.path("reason").asText(),
-              waiting.path("message").asText(container.path("image").asText()));
+              reason,
+              waiting.path("message").asText(container.path("image").asText()),
+              reason.equals(NOT_PRELOADED) ? PUSH_IMAGES : "");
     }
     return object
         .at("/status/conditions")

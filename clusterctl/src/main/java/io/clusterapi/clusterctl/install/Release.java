@@ -37,9 +37,7 @@ public record Release(
                       .withObjectProperty("spec")
                       .put("replicas", Math.max(1, choices.replicas())));
     }
-    containers(objects)
-        .forEach(
-            container -> container.put("image", choices.image(container.path("image").asText())));
+    containers(objects).forEach(container -> chooseImage(container, choices));
     for (ObjectNode object : objects) {
       if (MonitoringCheck.KINDS.containsKey(ObjectId.of(object).kind())) {
         choices
@@ -48,6 +46,14 @@ public record Release(
       }
     }
     return release;
+  }
+
+  private static void chooseImage(ObjectNode container, Choices choices) {
+    String named = container.path("image").asText();
+    container.put("image", choices.image(named));
+    if (choices.mustBePreloaded(named)) {
+      container.put("imagePullPolicy", "Never");
+    }
   }
 
   /**

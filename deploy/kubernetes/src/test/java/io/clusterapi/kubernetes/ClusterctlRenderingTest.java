@@ -60,6 +60,11 @@ class ClusterctlRenderingTest {
   private static void assertSame(Choices choices, Path overlay) throws Exception {
     Map<String, JsonNode> expected = byName(Rendering.of(overlay).objects());
     Map<String, JsonNode> actual = byName(Release.render(Clusterctl.version(), choices).objects());
+    // Only clusterctl knows that no registry was chosen. An overlay may rename the images.
+    expected.values().stream()
+        .flatMap(object -> object.findParents("image").stream())
+        .filter(container -> container.path("image").asText().startsWith("clusterapi/"))
+        .forEach(container -> ((ObjectNode) container).put("imagePullPolicy", "Never"));
     assertThat(actual.keySet()).isEqualTo(expected.keySet());
     expected.forEach(
         (name, object) -> assertThat((Object) actual.get(name)).as(name).isEqualTo(object));
