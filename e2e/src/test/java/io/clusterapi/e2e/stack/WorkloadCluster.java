@@ -1,5 +1,8 @@
 package io.clusterapi.e2e.stack;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.clusterapi.certificates.Pem;
 import io.clusterapi.workload.api.NameServers;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -11,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -31,10 +35,13 @@ public final class WorkloadCluster {
   }
 
   private static KubernetesClient client(TestCluster cluster, VertxHttpClientFactory http) {
-    return new KubernetesClientBuilder()
-        .withHttpClientFactory(http)
-        .withConfig(Config.fromKubeconfig(cluster.kubeconfig()))
-        .build();
+    Config config = Config.fromKubeconfig(cluster.kubeconfig());
+    if (config.getClientKeyData() != null) {
+      // The client takes every key in PKCS #8 for an RSA key.
+      String key = new String(Base64.getDecoder().decode(config.getClientKeyData()), UTF_8);
+      config.setClientKeyAlgo(Pem.privateKey(key).getAlgorithm().replace("ECDSA", "EC"));
+    }
+    return new KubernetesClientBuilder().withHttpClientFactory(http).withConfig(config).build();
   }
 
   /** The {@code kubectl} of the machine, where there is one. */

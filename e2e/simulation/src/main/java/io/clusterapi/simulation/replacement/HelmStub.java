@@ -2,12 +2,14 @@ package io.clusterapi.simulation.replacement;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.cluster.chart.HelmProcess;
 import io.clusterapi.simulation.kernel.Replaces;
 import io.clusterapi.simulation.wiring.Service;
 import io.clusterapi.workload.api.NameServers;
+import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
@@ -21,6 +23,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.URI;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -53,12 +56,15 @@ public record HelmStub(KubernetesClient client, String namespace, String release
     try (KubernetesClient client =
         new KubernetesClientBuilder()
             .withHttpClientFactory(new VertxHttpClientFactory(vertx))
-            .withConfig(Config.fromKubeconfig(new String(files.get("kubeconfig"), UTF_8)))
+            .withConfig(readKubeconfig(files.get("kubeconfig")))
             .build()) {
       HelmStub helm = new HelmStub(client, call.getProperty("namespace"), call.getProperty("name"));
       if (call.getProperty("verb").equals("uninstall")) {
         helm.uninstall();
         return Optional.empty();
+      }
+      if (call.containsKey("createNamespace")) {
+        helm.createNamespace();
       }
       return helm.deploy(
           files.get("chart.tgz"),
@@ -66,6 +72,27 @@ public record HelmStub(KubernetesClient client, String namespace, String release
           new String(files.getOrDefault("values-0", new byte[0]), UTF_8).contains("failingHook"));
     } catch (KubernetesClientException e) {
       return Optional.of(e.getMessage());
+    }
+  }
+
+  /** This client ignores {@code tls-server-name}, but can resolve that name itself. */
+  private static Config readKubeconfig(byte[] file) throws IOException {
+    Config config = Config.fromKubeconfig(new String(file, UTF_8));
+    String name =
+        new ObjectMapper().readTree(file).at("/clusters/0/cluster/tls-server-name").asText("");
+    if (!name.isEmpty()) {
+      String address = URI.create(config.getMasterUrl()).getHost();
+      config.setMasterUrl(config.getMasterUrl().replace(address, name));
+    }
+    return config;
+  }
+
+  private void createNamespace() {
+    if (client.namespaces().withName(namespace).get() == null) {
+      client
+          .resource(
+              new NamespaceBuilder().withNewMetadata().withName(namespace).endMetadata().build())
+          .create();
     }
   }
 
