@@ -119,7 +119,8 @@ class RotateClusterTest {
     List<String> workers = hosts(cluster.workerMachines());
     Optional<String> etcd = cluster.secret("rotated-etcd", "tls.crt");
     rotate(0, "--targets EtcdCA --to trust");
-    assertThat(reader.follow("rotation.md", "Roll back a rotation")).contains("only its old credentials");
+    assertThat(reader.follow("rotation.md", "Roll back a rotation"))
+        .contains("only its old credentials");
     assertThat(cluster.secret("rotated-etcd", "tls.crt")).isEqualTo(etcd);
     assertThat(hosts(cluster.workerMachines())).containsExactlyInAnyOrderElementsOf(workers);
 

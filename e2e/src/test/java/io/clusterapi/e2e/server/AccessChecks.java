@@ -253,7 +253,7 @@ final class AccessChecks {
     server
         .root()
         .write(
-            "/etc/nginx/conf.d/capi.conf",
+            "/etc/nginx/conf.d/site.conf",
             page.split("```nginx")[1].split("```")[0].replace("capi.example.com", host));
     server.root().run("cp /etc/capi/tls.* /etc/nginx; systemctl start nginx");
 

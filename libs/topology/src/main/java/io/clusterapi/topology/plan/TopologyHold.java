@@ -65,7 +65,8 @@ public final class TopologyHold {
           stored.path("kind").asText().equals("MachinePool")
               ? Conditions.has(conditions, Fault.TYPE)
               : Conditions.isTrue(conditions, Stalled.TYPE)
-                  || (Conditions.has(conditions, Fault.TYPE) && Fault.wasNeverAvailable(conditions));
+                  || (Conditions.has(conditions, Fault.TYPE)
+                      && Fault.wasNeverAvailable(conditions));
       return failed
           && stored.at("/status/versions").isEmpty()
           && version(stored).equals(version(owner()));
