@@ -140,6 +140,11 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
     return Optional.empty();
   }
 
+  /** What messages call the field that has the {@link #nameInCloud}. */
+  protected String nameField() {
+    return "name";
+  }
+
   /** An obstacle that is no failure of the pool's parts. */
   protected Optional<Obstacle> findWait(P object, PoolContext<C> context, Parts parts) {
     return Optional.empty();

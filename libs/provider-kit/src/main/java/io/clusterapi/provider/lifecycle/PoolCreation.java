@@ -28,8 +28,8 @@ record PoolCreation<P extends HasMetadata, C extends HasMetadata>(InfraPoolContr
         .findFirst()
         .map(
             owner ->
-                "The pool %s belongs to MachinePool %s. Choose another name, or delete that MachinePool with its nodes: this pool then starts"
-                    .formatted(name.get(), owner.getName()));
+                "The pool %s belongs to MachinePool %s. Choose another %s, or delete that MachinePool with its nodes: this pool then starts"
+                    .formatted(name.get(), owner.getName(), pools.nameField()));
   }
 
   Optional<NotCreated> findNotCreated(PlanningScope<P, Parts> scope, Optional<Obstacle> obstacle) {

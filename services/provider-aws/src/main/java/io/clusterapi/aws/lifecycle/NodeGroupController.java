@@ -200,4 +200,9 @@ public final class NodeGroupController
   protected Optional<String> nameInCloud(AWSManagedMachinePool pool, ClusterSnapshot snapshot) {
     return Optional.ofNullable(pool.getSpec().eksNodegroupName);
   }
+
+  @Override
+  protected String nameField() {
+    return "spec.eksNodegroupName";
+  }
 }
