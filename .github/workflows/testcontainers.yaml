@@ -1,0 +1,23 @@
+# Tests a service against the official images of Kafka and PostgreSQL.
+# This workflow has not run on GitHub yet. See docs/releasing.md.
+name: Testcontainers
+on:
+  pull_request:
+  push:
+    branches: [main]
+permissions:
+  contents: read
+jobs:
+  official-images:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+    - uses: actions/checkout@v5
+      with:
+        persist-credentials: false
+    - uses: actions/setup-java@v5
+      with:
+        distribution: temurin
+        java-version: 17
+        cache: maven
+    - run: mvn -B -ntp verify -Pcontainers -pl services/machine-svc -am
