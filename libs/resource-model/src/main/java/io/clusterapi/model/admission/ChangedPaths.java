@@ -80,12 +80,7 @@ public final class ChangedPaths {
     JsonNode before = Trees.at(old, path);
     JsonNode after = Trees.at(object, path);
     if (!before.equals(after)) {
-      problems.invalid(
-          path,
-          after,
-          "field is immutable, stored is "
-              + (before.isMissingNode() ? "nothing" : before)
-              + (advice.isEmpty() ? "" : ": " + advice));
+      problems.immutable(path, after, before, advice);
     }
   }
 }

@@ -28,6 +28,10 @@ public final class Problems {
     add(FieldError.invalid(path, value, detail));
   }
 
+  public void immutable(String path, JsonNode value, JsonNode stored, String advice) {
+    add(FieldError.immutable(path, value, stored, advice));
+  }
+
   public void forbidden(String path, String detail) {
     add(FieldError.forbidden(path, detail));
   }

@@ -3,6 +3,7 @@ package io.clusterapi.model.schema;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.clusterapi.model.redaction.FieldRedaction;
+import io.clusterapi.model.redaction.QuotedValues;
 import io.clusterapi.model.redaction.TextRedaction;
 import java.util.Collection;
 import java.util.List;
@@ -67,6 +68,19 @@ public record FieldError(Type type, String path, String value, String detail, St
 
   public static FieldError invalid(String path, String value, String detail) {
     return invalid(path, TextNode.valueOf(value), detail);
+  }
+
+  /**
+   * Rejects a change of an immutable field. Only the {@linkplain #answer answer} has the stored
+   * value. Never put such a value into the text of a rule, unless it is a public name.
+   *
+   * @param advice what to do instead; may be empty
+   */
+  public static FieldError immutable(String path, JsonNode value, JsonNode stored, String advice) {
+    String rule = "field is immutable";
+    String ending = advice.isEmpty() ? "" : ": " + advice;
+    return invalid(path, value, rule + ", " + QuotedValues.markStored(stored) + ending)
+        .withPublicDetail(rule + ending);
   }
 
   public static FieldError wrongType(String path, JsonNode value, String detail) {

@@ -60,6 +60,34 @@ class TextRedactionTest {
   }
 
   @Property(tries = 300)
+  void onlyTheWriterSeesAStoredValue(
+      @ForAll @Chars({'a', '"', '\\', ':', '.', '}', '\n'}) @StringLength(max = 200) String value) {
+    TextNode stored = TextNode.valueOf(value);
+    FieldError error = FieldError.immutable("spec.a", TextNode.valueOf("new"), stored, "keep it");
+
+    assertThat(error.answer())
+        .as("the form that released gateways redact")
+        .contains("stored is " + stored);
+    assertThat(error.publicDetail()).isEqualTo("field is immutable: keep it");
+    assertThat(TextRedaction.redactAnswer(error.answer(), "\"new\""))
+        .endsWith("\"new\": field is immutable, stored is [hidden]: keep it");
+  }
+
+  @Test
+  void aLongStoredValueIsHiddenEvenIfTheSubmittedValueStartsTheSameWay() {
+    String start = "\"" + "a".repeat(150);
+
+    assertThat(TextRedaction.redactAnswer("stored is " + start + "old\"", start + "new\""))
+        .isEqualTo("stored is [hidden]");
+  }
+
+  @Test
+  void dotsInAStoredValueAreNotMistakenForTruncation() {
+    assertThat(TextRedaction.redact("stored is \"" + "a".repeat(119) + "...rest\": keep it"))
+        .isEqualTo("stored is [hidden]: keep it");
+  }
+
+  @Property(tries = 300)
   void theAnswerToAWriterLosesAnyValueAndKeepsItsRule(
       @ForAll @Chars({'a', '"', '\\', ':', ' ', '}', '\n'}) @StringLength(max = 200) String value) {
     for (FieldError error :

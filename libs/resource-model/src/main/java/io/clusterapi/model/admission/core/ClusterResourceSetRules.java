@@ -29,10 +29,7 @@ public final class ClusterResourceSetRules implements Rules {
           for (String field : new String[] {"strategy", "clusterSelector"}) {
             JsonNode before = old.path("spec").path(field);
             if (!before.isMissingNode() && !before.equals(object.path("spec").path(field))) {
-              problems.invalid(
-                  "spec." + field,
-                  object.path("spec").path(field),
-                  "field is immutable, stored is " + before);
+              problems.immutable("spec." + field, object.path("spec").path(field), before, "");
             }
           }
         });

@@ -1,6 +1,7 @@
 package io.clusterapi.model.infrastructure.azure.aks;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.clusterapi.model.NotCreated;
 import io.clusterapi.model.admission.Problems;
 import io.clusterapi.model.admission.Rules;
@@ -149,10 +150,11 @@ public final class AsoRules implements Rules {
       EmbeddedSchema.checkChange(before, same.get(), problems);
       new SpecRules(same.get(), problems).checkChange(before.spec());
     } else if (renamed.isPresent()) {
-      problems.invalid(
+      problems.immutable(
           renamed.get().field("metadata.name"),
-          renamed.get().name(),
-          "field is immutable, stored is \"%s\": keep that name".formatted(before.name()));
+          TextNode.valueOf(renamed.get().name()),
+          TextNode.valueOf(before.name()),
+          "keep that name");
     } else if (before.kind() == EmbeddedKind.RESOURCE_GROUP && !isKept(before)) {
       problems.forbidden(
           RESOURCES,

@@ -188,10 +188,8 @@ final class AzureClusterRules implements Rules {
       JsonNode before = groups.get(after.get(i).path("remoteVnetName").asText());
       JsonNode group = after.get(i).path("resourceGroup");
       if (before != null && before.isTextual() && !before.equals(group)) {
-        problems.invalid(
-            path + "[" + i + "].resourceGroup",
-            group,
-            "field is immutable, stored is " + before + ": remove the peering first");
+        problems.immutable(
+            path + "[" + i + "].resourceGroup", group, before, "remove the peering first");
       }
     }
   }
@@ -215,10 +213,11 @@ final class AzureClusterRules implements Rules {
           found = true;
           for (String field : fixed) {
             if (!after.get(i).path(field).equals(before.path(field))) {
-              problems.invalid(
+              problems.immutable(
                   "spec.networkSpec.subnets[" + i + "]." + field,
                   after.get(i).path(field),
-                  "field is immutable, stored is " + before.path(field));
+                  before.path(field),
+                  "");
             }
           }
         }

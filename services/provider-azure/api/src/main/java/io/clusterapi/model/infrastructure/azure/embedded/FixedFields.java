@@ -3,7 +3,6 @@ package io.clusterapi.model.infrastructure.azure.embedded;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.clusterapi.model.admission.Problems;
-import io.clusterapi.model.schema.FieldError;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -57,9 +56,6 @@ record FixedFields(EmbeddedResource resource, Problems problems) {
           case MANAGED_CLUSTER -> "make a new cluster";
           default -> "declare another resource under a new name";
         };
-    String stored = before.isMissingNode() ? "nothing" : before.toString();
-    problems.add(
-        FieldError.invalid(path, after, "field is immutable, stored is " + stored + ": " + advice)
-            .withPublicDetail("field is immutable: " + advice));
+    problems.immutable(path, after, before, advice);
   }
 }
