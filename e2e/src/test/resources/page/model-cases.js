@@ -289,8 +289,8 @@ const operation = (...parts) => ({ ...object(...parts), apiVersion: "operations.
 test("a held or refused rotation is not shown as running", () => {
   const held = [is("Ready", "False", 1, "Held")];
   const says = (conditions, status) => model.rotationNotice(model.indexObjects([operation("CredentialRotation", "k", {}, conditions, {}, status)]))?.text;
-  same(says(held, { phase: "Checking" }), "A rotation of the keys is held");
-  same(says([is("Ready", "False")], { phase: "Refused", finishedAt: ago(1) }), "A rotation of the keys was refused");
+  same(says(held, { phase: "Checking" }), "A credential rotation is on hold");
+  same(says([is("Ready", "False")], { phase: "Refused", finishedAt: ago(1) }), "A credential rotation was rejected");
   same(says([is("Ready", "True")], { phase: "Completed", finishedAt: ago(1) }), undefined);
 });
 

@@ -18,8 +18,8 @@ async function pem(label, format, key) {
 function awaitGrant({ namespace, name, uid }) {
   const stop = new AbortController();
   return new Promise((resolve, reject) => {
-    let state = "nobody has answered";
-    setTimeout(() => reject(new Error(`You got no credential: ${state}`)), PATIENCE_MILLIS);
+    let state = "the request is still pending";
+    setTimeout(() => reject(new Error(`No credential was issued: ${state}`)), PATIENCE_MILLIS);
     const grants = new Collection(sourceOf(accessGrantKind(), namespace, { fieldSelector: `metadata.name=${name}` }), stop.signal, () => {
       const grant = grants.items.get(uid);
       state = condition(grant, "Ready")?.message ?? state;

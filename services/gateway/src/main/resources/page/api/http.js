@@ -8,7 +8,7 @@ const SILENCE_MILLIS = 45_000;
 /** A refusal of the API. The code 0 means that no answer came. */
 export class ApiError extends Error {
   constructor(code, status) {
-    super(status?.message ?? (code ? `the gateway answered ${code}` : "The gateway does not answer."));
+    super(status?.message ?? (code ? `the gateway returned status ${code}` : "The gateway is not responding."));
     this.code = code;
     /** The service that does not answer, if that is the cause. */
     this.service = code === 503 && status?.details?.kind === "services" ? status.details.name : undefined;

@@ -28,7 +28,7 @@ export class LiveCluster {
   constructor(namespace, name, signal) {
     Object.assign(this, { namespace, name, signal });
     this.#cluster = this.#watch(CLUSTER, name);
-    keepTrying("the kinds of the API", signal, async () => {
+    keepTrying("the API resources", signal, async () => {
       await discoverKinds(signal);
       this.#discovered = true;
       LABELLED_KINDS.forEach((kind) => this.#watch(kindOf({ apiGroup: CORE, kind })));

@@ -103,7 +103,7 @@ export class LiveFleet {
   #once(task, reference, begin) {
     if (!reference || this.#begun.has(`${task}/${reference.kind}`)) return;
     this.#begun.add(`${task}/${reference.kind}`);
-    this.#discovery ??= keepTrying("the kinds of the API", this.signal, () => discoverKinds(this.signal).then(() => true));
+    this.#discovery ??= keepTrying("the API resources", this.signal, () => discoverKinds(this.signal).then(() => true));
     this.#discovery.then(() => kindOf(reference) && begin(kindOf(reference)));
   }
 }

@@ -19,6 +19,6 @@ export function describeOutages() {
   if (outages.length === 0) return "";
   if (outages.some(({ error }) => error.code === 0)) return "The connection to the gateway is lost.";
   const sentences = outages.map(({ subject, error }) =>
-    error.service ? `The ${error.service} service does not answer.` : `Cannot read ${subject}: ${error.message.replace(/\.$/, "")}.`);
+    error.service ? `The ${error.service} service is not responding.` : `Cannot read ${subject}: ${error.message.replace(/\.$/, "")}.`);
   return [...new Set(sentences)].slice(0, 3).join(" ");
 }

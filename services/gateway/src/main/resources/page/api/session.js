@@ -31,7 +31,7 @@ function become(user, problem = "") {
   session.namespaces = user?.allNamespaces ? ["*"] : (user?.namespaces ?? []);
   if (!user) {
     checks = new AbortController();
-    keepTrying("the ways to sign in", checks.signal, async () => {
+    keepTrying("the authentication methods", checks.signal, async () => {
       session.oidc = (await request("/auth/methods")).oidc;
       redraw();
       return true;

@@ -2,7 +2,7 @@
 import { compareText, CORE, OPERATIONS } from "./objects.js";
 
 const DAY_MILLIS = 86_400_000;
-const NAMES = { ca: "Cluster authority", etcd: "etcd authority", proxy: "Front-proxy authority", kubeconfig: "Administrator's kubeconfig", "apiserver-etcd-client": "etcd client" };
+const NAMES = { ca: "Cluster CA", etcd: "etcd CA", proxy: "Front-proxy CA", kubeconfig: "Administrator's kubeconfig", "apiserver-etcd-client": "etcd client" };
 
 const entry = ({ metadata }, title, holder, end) => ({ namespace: metadata.namespace, cluster: metadata.labels?.[`${CORE}/cluster-name`], title, holder, end: Date.parse(end) });
 

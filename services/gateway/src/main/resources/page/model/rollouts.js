@@ -119,7 +119,7 @@ export const pausing = (paused) => () => ({ [PAUSED]: paused ? "true" : null });
 /** Approves the changes that the user has seen, and no later ones. */
 export const approving = ({ name, changeToApprove }) => (policy) => {
   if (policy.status.stages.find((stage) => stage.name === name)?.changeToApprove !== changeToApprove) {
-    throw new Error(`The changes of stage ${name} are no longer those that you saw. Nothing was approved.`);
+    throw new Error(`The pending edits in stage ${name} have changed since you reviewed them. Nothing was approved.`);
   }
   return { [`approve.${OPERATIONS}/${name}`]: changeToApprove };
 };

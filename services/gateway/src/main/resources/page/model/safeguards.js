@@ -21,10 +21,10 @@ export function rotationNotice(objects) {
   const rotation = open.findLast((one) => !isHeld(one)) ?? open[0] ?? (all[0]?.status?.phase === "Refused" ? all[0] : undefined);
   if (!rotation) return undefined;
   const about = { detail: condition(rotation, "Ready")?.message, subject: keyOf(rotation) };
-  if (rotation.status.phase === "Refused") return { tone: "warn", text: "A rotation of the keys was refused", ...about };
-  if (isHeld(rotation)) return { tone: "warn", text: "A rotation of the keys is held", ...about };
+  if (rotation.status.phase === "Refused") return { tone: "warn", text: "A credential rotation was rejected", ...about };
+  if (isHeld(rotation)) return { tone: "warn", text: "A credential rotation is on hold", ...about };
   const tone = isTrue(rotation, "Stalled") ? "bad" : isTrue(rotation, "Ready") ? "warn" : "busy";
-  return { tone, text: `The keys are being rotated, in phase ${rotation.status.phase}`, ...about };
+  return { tone, text: `A credential rotation is in phase ${rotation.status.phase}`, ...about };
 }
 
 /** The requests that a user can still call off. */
@@ -52,7 +52,7 @@ export function snapshotProblem(cluster, objects) {
   const current = condition(follow(objects, cluster.spec?.controlPlaneRef), SNAPSHOTS_CURRENT);
   const found = current?.status === "False" ? current : failed && condition(last, "Stalled");
   if (!found) return undefined;
-  const [tone, text] = found.reason === "SnapshotLate" ? ["warn", "A snapshot is late"] : ["bad", "Snapshots fail"];
+  const [tone, text] = found.reason === "SnapshotLate" ? ["warn", "A snapshot is overdue"] : ["bad", "Snapshots are failing"];
   return { tone, text, since: found.lastTransitionTime, detail: found.message, subject: failed ? keyOf(last) : undefined };
 }
 

@@ -127,7 +127,7 @@ export function readVariables(fields, draft) {
   for (const field of fields) {
     const value = readValue(field, draft, errors);
     if (value !== undefined) variables.push({ name: field.name, value });
-    else if (needsInput(field) && !errors.has(field.path)) errors.set(field.path, "The class requires this variable.");
+    else if (needsInput(field) && !errors.has(field.path)) errors.set(field.path, "The ClusterClass requires this variable.");
   }
   return { variables, errors };
 }

@@ -32,7 +32,7 @@ export function describeEntry({ type, level, acts = [] }) {
 
 /** Who made the change, and who asked for it. @param {Entry} entry */
 export function authorOf({ by = {}, cause }) {
-  if (by.user) return by.manager ? `${by.user} with ${by.manager === "page" ? "this page" : by.manager}` : by.user;
+  if (by.user) return by.manager ? `${by.user} with ${by.manager === "page" ? "the web UI" : by.manager}` : by.user;
   return [by.controller, cause?.user && `for ${cause.user}`].filter(Boolean).join(" ");
 }
 

@@ -74,7 +74,7 @@ export class Actions {
     const { namespace, name, uid } = deletion.metadata;
     if (!may("delete", kindOf(deletion), namespace, name)) return nothing;
     const send = () => this.#report(request(pathOf(kindOf(deletion), namespace, name), { method: "DELETE", body: { preconditions: { uid } } }));
-    return html`<button @click=${send}>Call off</button>`;
+    return html`<button @click=${send}>Cancel deletion</button>`;
   }
 
   async #report(work) {

@@ -28,12 +28,12 @@ export class CertificatesScreen {
     const refusal = controlPlanes.refusal || machines.refusal;
     const line = ({ namespace, cluster, title, holder, end }) => html`<li data-holder=${holder}>
       <span><a data-step href=${clusterLink(namespace, cluster)}>${cluster}</a> <small>${namespace}</small></span>${badge(timeLeft(end, now))}
-      <span>${title} <span class="muted">${holder} · ends ${day(end)}</span></span></li>`;
+      <span>${title} <span class="muted">${holder} · expires ${day(end)}</span></span></li>`;
     return html`<main tabindex="-1" class="rollouts" data-view="certificates" data-steps aria-busy=${!loaded}>
       <div class="title"><nav aria-label="Breadcrumb"><a href="#/">Fleet</a> /</nav><h1>Certificates</h1>
         <label class="search">${icon("search")}<input type="search" data-key="/" aria-label="Search" placeholder="Cluster, Secret or Machine" .value=${query.q ?? ""}
           @input=${(event) => setQuery({ q: event.target.value })}><kbd>/</kbd></label></div>
-      ${refusal ? blank("No access", capitalized(refusal)) : loaded && found.length === 0 ? blank("No certificates", "Clusters with a KubeadmControlPlane have them.") : nothing}
+      ${refusal ? blank("No access", capitalized(refusal)) : loaded && found.length === 0 ? blank("No certificates", "Certificates are listed for clusters that have a KubeadmControlPlane.") : nothing}
       ${found.length === 0 ? nothing : html`<section class="card holds" aria-label="Certificates"><h2>${count(found.length, "certificate")}</h2>
         <ul class="lines">${found.slice(0, MOST_ROWS).map(line)}</ul></section>`}
       ${found.length > MOST_ROWS ? html`<p class="muted">Search to see the other ${found.length - MOST_ROWS}.</p>` : nothing}

@@ -26,7 +26,7 @@ export function scaleForm({ cluster, objects, draft, touched }) {
   const errors = new Map();
   groups.filter(({ id }) => !touched.has(id)).forEach(({ id, replicas }) => draft.set(id, String(replicas ?? "")));
   const sizes = new Map(groups.filter(({ id }) => touched.has(id)).map(({ id }) => [id, readCount(draft, id, errors)]));
-  const hint = ({ replicas }) => (replicas === undefined ? "Not set: the autoscaler or the default decides." : `At present ${replicas}.`);
+  const hint = ({ replicas }) => (replicas === undefined ? "Not set, so the autoscaler or the default determines the count." : `Currently ${replicas}.`);
   return {
     verb: "Scale",
     inputs: groups,
@@ -44,21 +44,21 @@ export function upgradeForm({ cluster, objects, draft, clusterClass }) {
   const listed = clusterClass?.spec.kubernetesVersions;
   const newer = listed?.filter((version) => compareText(version, current) > 0);
   const version = (draft.get("version") ?? "").trim();
-  const hint = `At present ${current}.${newer?.length === 0 ? " The class lists no newer version." : ""}`;
+  const hint = `Currently ${current}.${newer?.length === 0 ? " The ClusterClass lists no newer version." : ""}`;
   const options = newer?.length > 0 ? [["", "Choose a version"], ...newer.map((found) => [found, found])] : undefined;
   return {
     verb: "Upgrade",
     inputs: [{ id: "version", fields: ["spec.topology.version", "spec.version", "spec.template.spec.version"] }],
     changes: version ? upgrade(cluster, objects, version) : [],
-    invitation: "Name a version to see the plan.",
+    invitation: "Specify a version to see the plan.",
     view: (form) => html`${field(form, { id: "version", label: "Kubernetes version", hint, options })}
-      ${topology ? nothing : html`<p class="muted">This changes no machine image. If the templates name an image of one version, use <code>clusterctl upgrade cluster</code>.</p>`}`,
+      ${topology ? nothing : html`<p class="muted">This does not change the machine images. If the templates specify an image for a particular version, use <code>clusterctl upgrade cluster</code>.</p>`}`,
   };
 }
 
 /** @returns {ChangeForm} */
 export function variablesForm({ cluster, draft, touched, clusterClass, classProblem }) {
-  if (!clusterClass) return { verb: "Change", changes: [], invitation: classProblem ?? "Reading the class…", view: () => nothing };
+  if (!clusterClass) return { verb: "Change", changes: [], invitation: classProblem ?? "Loading the ClusterClass…", view: () => nothing };
   if (touched.size === 0) draftOf(clusterClass, cluster.spec.topology.variables).forEach((text, path) => draft.set(path, text));
   const fields = variableFields(clusterClass, draft);
   const names = new Set([...touched].map((path) => path.split(/[.[]/)[0]));
@@ -68,7 +68,7 @@ export function variablesForm({ cluster, draft, touched, clusterClass, classProb
     inputs: variableInputs(fields),
     errors: new Map([...errors].map(([path, message]) => [path, [message]])),
     changes: setVariables(cluster, variables, names),
-    invitation: fields.length > 0 ? "Change a variable to see the plan." : "The class has no variables.",
+    invitation: fields.length > 0 ? "Change a variable to see the plan." : "The ClusterClass has no variables.",
     view: (form) => html`<div class="grid">${fields.map((variable) => variableInput(form, variable))}</div>`,
   };
 }
@@ -77,17 +77,17 @@ export function variablesForm({ cluster, draft, touched, clusterClass, classProb
 export const pauseForm = ({ cluster }) => ({
   verb: "Pause",
   changes: setPaused(cluster, true),
-  view: () => html`<p>The machines keep running. No service changes or repairs the cluster until you resume it.</p>`,
+  view: () => html`<p>The machines keep running. The cluster is not reconciled or repaired until you resume it.</p>`,
 });
 
 /** @returns {ChangeForm} */
 export const resumeForm = ({ cluster }) => ({
   verb: "Resume",
   changes: setPaused(cluster, false),
-  view: () => html`<p>The services act again, also on every change that was made during the pause.</p>`,
+  view: () => html`<p>Reconciliation resumes, and applies all changes that were made during the pause.</p>`,
 });
 
-const GRACE_PERIODS = [["", "At once"], ["1h", "In an hour"], ["24h", "In a day"], ["168h", "In a week"]];
+const GRACE_PERIODS = [["", "Immediately"], ["1h", "In an hour"], ["24h", "In a day"], ["168h", "In a week"]];
 
 /** @returns {ChangeForm} */
 export function deleteForm({ cluster, objects, draft }) {
@@ -99,7 +99,7 @@ export function deleteForm({ cluster, objects, draft }) {
     destructive: true,
     unconfirmed: draft.get("name") !== name,
     changes: grace ? removeLater(cluster, grace) : remove(cluster),
-    view: (form) => html`<p>This destroys the cluster, its workloads and its parts in the cloud. ${grace ? "You can call it off until then." : "You cannot undo it."}</p>
+    view: (form) => html`<p>This destroys the cluster, its workloads and its cloud resources. ${grace ? "You can cancel the deletion during the grace period." : "You cannot undo it."}</p>
       <div class="grid">${field(form, { id: "name", label: html`Type <code>${name}</code> to confirm` })}
         ${mayWait || grace ? field(form, { id: "grace", label: "When", options: GRACE_PERIODS }) : nothing}</div>`,
   };

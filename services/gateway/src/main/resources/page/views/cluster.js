@@ -37,7 +37,7 @@ function sentence({ tone, text, since, detail, next = [], subject }, then, now, 
 /** @returns {import("../model/waiting.js").Notice} */
 function deletionNotice(request, now) {
   const deleteAt = request.status?.deleteAt;
-  if (isTrue(request, "Stalled")) return { tone: "warn", text: "A deletion of this cluster is held", detail: condition(request, "Stalled").message };
+  if (isTrue(request, "Stalled")) return { tone: "warn", text: "The deletion of this cluster is on hold", detail: condition(request, "Stalled").message };
   return { tone: "warn", text: `This cluster will be deleted ${deleteAt ? `at ${moment(deleteAt, now)}` : `in ${request.spec.gracePeriod}`}` };
 }
 
@@ -48,7 +48,7 @@ function progress(rows, cluster) {
   return html`<section class="card progress"><h2>${title}</h2>${rows.map((row) => html`
     <div role="progressbar" aria-label=${name(row.object)} aria-valuenow=${row.done} aria-valuemax=${row.desired}>
       <b>${name(row.object)}</b><span class="muted">${row.from ? `${row.from} → ` : ""}${row.version}</span>
-      ${meter(row.done, row.starting, row.desired)}<span>${row.queued ? "waits its turn" : `${row.done} of ${row.desired} done`}</span>
+      ${meter(row.done, row.starting, row.desired)}<span>${row.queued ? "queued" : `${row.done} of ${row.desired} done`}</span>
     </div>`)}</section>`;
 }
 
@@ -132,10 +132,10 @@ export class ClusterScreen {
   }
 
   #absence(past) {
-    if (past) return blank("Nothing at this moment", capitalized(this.moment.refusal) || `Cluster ${this.name} did not exist then.`);
+    if (past) return blank("No data for this time", capitalized(this.moment.refusal) || `Cluster ${this.name} did not exist then.`);
     if (!this.live.loaded) return html`<p class="muted" aria-busy="true">Loading…</p>`;
     if (this.live.refusal) return blank("No access", capitalized(this.live.refusal));
-    if (this.why.entries.length > 0) return blank("This cluster is gone", "Its history stays. Choose a moment to see the cluster as it was.");
+    if (this.why.entries.length > 0) return blank("This cluster no longer exists", "Its history is retained. Choose a time to see the cluster as it was.");
     return blank("No such cluster", `The namespace ${this.namespace} has no Cluster ${this.name}.`);
   }
 

@@ -40,7 +40,7 @@ function body(object, objects, now) {
     <p>${badge(stateOf(object, objects))} <span class="muted">created ${since(metadata.creationTimestamp, now)} ago</span></p>
     ${conditionList(conditions.filter((found) => !fine.includes(found)), now)}
     ${partList([...partsOf(object, objects), ...facts.map(([type, id]) => ({ type, id }))])}
-    ${fine.length > 0 ? html`<details><summary>Conditions that are fine (${fine.length})</summary>${conditionList(fine, now)}</details>` : nothing}
+    ${fine.length > 0 ? html`<details><summary>Healthy conditions (${fine.length})</summary>${conditionList(fine, now)}</details>` : nothing}
     ${marks.length > 0
       ? html`<details class="labels"><summary>Labels and annotations (${marks.length})</summary>
           ${partList(marks.map(([type, id]) => ({ type, id })))}</details>`
@@ -52,9 +52,9 @@ function body(object, objects, now) {
 export function details(key, objects, now) {
   const [kind, name] = key.split("/");
   const object = objects.get(key);
-  return html`<section class="card details" aria-label="Chosen object">
+  return html`<section class="card details" aria-label="Selected object">
     <header><h2><span class="kind">${kind}</span> ${name}</h2>
       <a class="button plain" href=${linkWith({ object: "" })} data-key="Escape" aria-label="Close">${icon("close")}</a></header>
-    ${object ? body(object, objects, now) : html`<p class="muted">The object does not exist at this moment.</p>`}
+    ${object ? body(object, objects, now) : html`<p class="muted">The object does not exist at the selected time.</p>`}
   </section>`;
 }

@@ -49,7 +49,7 @@ export function domains(cluster, objects) {
   const parts = follow(objects, cluster.spec?.infrastructureRef) ? partsOf(cluster, objects) : [];
   const shared = parts.filter((part) => !part.domain || !all.some(({ name }) => name === part.domain));
   if (all.length === 0 && shared.length === 0) return nothing;
-  return html`<section class="card" aria-label="Failure domains"><h2>Machines and cloud parts by failure domain</h2>
+  return html`<section class="card" aria-label="Failure domains"><h2>Machines and cloud resources by failure domain</h2>
     <div class="domains">${all.map((found) => domain(found, parts, objects))}</div>
     ${shared.length > 0 ? html`<div class="shared"><h3>For the whole cluster</h3>${partList(shared)}</div>` : nothing}
   </section>`;

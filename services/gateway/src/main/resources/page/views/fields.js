@@ -8,7 +8,7 @@ import { redraw } from "./redraw.js";
 
 /** @typedef {{draft: Map<string, string>, errors: Map<string, string[]>, prefix: string, changed?: (id: string) => void}} Form */
 
-const HINTS = { lines: "One item a line.", pairs: "One key=value a line.", json: "JSON." };
+const HINTS = { lines: "One item per line.", pairs: "One key=value pair per line.", json: "JSON." };
 
 export const refusals = (messages = [], id = nothing) =>
   messages.length === 0 ? nothing : html`<div class="refusal" role="alert" id=${id}>${messages.map((message) => html`<p>${capitalized(message)}</p>`)}</div>`;

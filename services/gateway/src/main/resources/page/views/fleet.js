@@ -106,8 +106,8 @@ export class FleetScreen {
 
   #table(rows, all, query, now) {
     if (this.fleet.loaded && rows.length === 0) {
-      if (all.length > 0) return blank("No cluster fits", "No cluster fits this search and these filters.", html`<a class="button" href="#/">Show all</a>`);
-      if (session.namespaces.length === 0) return blank("No rights", `${session.user.user} may list Clusters in no namespace. Ask an administrator for the role view.`);
+      if (all.length > 0) return blank("No matching clusters", "No cluster matches this search and these filters.", html`<a class="button" href="#/">Show all</a>`);
+      if (session.namespaces.length === 0) return blank("No permissions", `${session.user.user} cannot list Clusters in any namespace. Ask an administrator for the view role.`);
       return blank("No clusters yet", "A cluster appears here as soon as somebody creates it.");
     }
     const height = parseFloat(getComputedStyle(document.documentElement).getPropertyValue("--row"));

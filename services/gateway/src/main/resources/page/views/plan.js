@@ -19,8 +19,8 @@ function machineLines(machines, tone) {
 function losses({ cloud = [], keys = [], newestSnapshot }) {
   const list = (noun, where, items) => items.length === 0 ? nothing : html`<details><summary>${count(items.length, noun)} ${where}</summary>
     <ul class="steps">${items.slice(0, MOST_LINES).map(({ type, id }) => html`<li><span class="verb bad">Delete</span><span><span class="kind">${type}</span> ${id}</span></li>`)}</ul></details>`;
-  return html`${newestSnapshot ? html`<p>The snapshots stay. The newest, <b>${newestSnapshot.name}</b>, is ${age(newestSnapshot.takenAt, Date.now())} old.</p>` : nothing}
-    ${list("part", "in the cloud", cloud)}${list("key", "of the cluster", keys.map((id) => ({ type: "Secret", id })))}`;
+  return html`${newestSnapshot ? html`<p>The snapshots are kept. The newest, <b>${newestSnapshot.name}</b>, is ${age(newestSnapshot.takenAt, Date.now())} old.</p>` : nothing}
+    ${list("resource", "in the cloud", cloud)}${list("key", "of the cluster", keys.map((id) => ({ type: "Secret", id })))}`;
 }
 
 function content({ machines = [], objects = [], notes = [], complete, destroys }) {
@@ -51,6 +51,6 @@ export function planView(proposal, errors, invitation) {
   let body = html`<p class="muted">${state === "planning" ? "Planning…" : invitation}</p>`;
   if (state === "failed") body = html`<button type="button" @click=${again}>Plan again</button>`;
   else if (plan?.allowed) body = content(plan);
-  else if (plan && state === "planned") body = html`<p class="muted">The API refuses this change. Nothing was changed.</p>`;
+  else if (plan && state === "planned") body = html`<p class="muted">The API rejected this change. Nothing was changed.</p>`;
   return html`<section class="plan" data-plan=${state} aria-live="polite" aria-busy=${state === "planning"}><h3>Plan</h3>${refusals(errors.get(""))}${body}</section>`;
 }

@@ -71,7 +71,7 @@ export class RolloutsScreen {
     const windows = this.fleet.shared("MaintenanceWindow").items.filter(({ metadata }) => idOf(metadata).includes(text));
     const { rollouts, others } = this.#arrange(policies.items, this.fleet.rows(now), text);
     const loaded = this.fleet.loaded && policies.loaded;
-    const absence = policies.refusal ? blank("No access", capitalized(policies.refusal)) : blank("No rollout policy", "A RolloutPolicy lets clusters take a change in stages, and stops when one fails.");
+    const absence = policies.refusal ? blank("No access", capitalized(policies.refusal)) : blank("No rollout policy", "A RolloutPolicy rolls out a change to clusters in stages, and stops if a cluster fails.");
     return html`<main tabindex="-1" class="rollouts" data-view="rollouts" data-steps aria-busy=${!loaded}>
       <div class="title"><nav aria-label="Breadcrumb"><a href="#/">Fleet</a> /</nav><h1>Rollouts</h1>
         <label class="search">${icon("search")}<input type="search" data-key="/" aria-label="Search" placeholder="Cluster, policy or window" .value=${query.q ?? ""}
@@ -88,7 +88,7 @@ export class RolloutsScreen {
   #others(members, now) {
     const { free = [], hidden = [] } = Object.groupBy(members, ({ row }) => (row.rollout.policy ? "hidden" : "free"));
     const card = (title, list, link) => list.length === 0 ? nothing : html`<section class="card holds" aria-label=${title}><h2>${title}</h2>${clusterLines(list, link, now)}</section>`;
-    return html`${card("Under a policy that you cannot read", hidden, {})}${card("In no stage", free, { q: "stage:none" })}`;
+    return html`${card("Under a policy that you cannot read", hidden, {})}${card("Not in any stage", free, { q: "stage:none" })}`;
   }
 
   #policy({ policy, stages }, now) {
@@ -104,7 +104,7 @@ export class RolloutsScreen {
 
   #stage(policy, stage, index, now) {
     const { spec, status, shown } = stage;
-    const rules = [selectorText(spec.clusterSelector) || (index > 0 ? "the rest" : "all clusters"), `${spec.maxConcurrent ?? 1} at once`, spec.soak && `soaks ${spec.soak}`, spec.approval === "Manual" && "by approval"];
+    const rules = [selectorText(spec.clusterSelector) || (index > 0 ? "the rest" : "all clusters"), `${spec.maxConcurrent ?? 1} at once`, spec.soak && `soaks ${spec.soak}`, spec.approval === "Manual" && "requires approval"];
     return html`<li class="stage" data-stage=${spec.name}>
       <header>
         <div><h3>${index + 1}. ${spec.name}</h3><small>${rules.filter(Boolean).join(" · ")}</small></div>

@@ -26,7 +26,7 @@ export function shell(content) {
       ${session.user ? html`<span class="user">${session.user.user}</span><button class="plain" @click=${signOut}>Sign out</button>` : nothing}
     </header>
     <div role="status">
-      ${outage ? html`<p class="outage">${icon("warn")}<span><b>${outage}</b> The page may be behind. It catches up by itself.</span></p>` : nothing}
+      ${outage ? html`<p class="outage">${icon("warn")}<span><b>${outage}</b> The data shown may be out of date, and will refresh automatically.</span></p>` : nothing}
     </div>
     ${content}`;
 }

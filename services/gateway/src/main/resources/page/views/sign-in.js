@@ -18,7 +18,7 @@ export class SignInScreen {
     return html`<main tabindex="-1" data-view="sign-in">
       <form class="card sign-in" @submit=${this.#submit}>
         <h1>Sign in</h1>
-        <p class="muted">The page shows and changes just as much as your rights in the API allow.</p>
+        <p class="muted">You have the same permissions in the web UI as in the management API.</p>
         ${session.problem ? html`<p class="refusal" role="alert">${capitalized(session.problem)}</p>` : nothing}
         ${session.oidc ? html`<button type="button" class="primary" @click=${signInAtIssuer}>Sign in with OpenID Connect</button>` : nothing}
         <div class="field">

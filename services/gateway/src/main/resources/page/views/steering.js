@@ -15,7 +15,7 @@ export class Steering {
 
   pauseButton(policy) {
     if (!isPolicyPaused(policy)) return this.#button({ policy, verb: "Pause", write: pausing(true) });
-    return this.#button({ policy, verb: "Resume", subject: policy.metadata.name, write: pausing(false), effect: () => "Held clusters take their changes again, stage by stage." });
+    return this.#button({ policy, verb: "Resume", subject: policy.metadata.name, write: pausing(false), effect: () => "The pending changes continue to roll out, stage by stage." });
   }
 
   approveButton(policy, { status, members }) {
@@ -23,7 +23,7 @@ export class Steering {
     const effect = () => {
       const held = members.filter(({ row, state }) => row.rollout.waiting && state !== "Skipped");
       const machines = `${held.length < status.held ? "at least " : ""}${count(held.reduce((sum, { row }) => sum + row.rollout.machines, 0), "machine")}`;
-      return `When the stage has its turn, it changes ${machines} in ${count(status.held, "cluster")}. A later change needs another approval.`;
+      return `When the rollout reaches this stage, it changes ${machines} in ${count(status.held, "cluster")}. A later change needs another approval.`;
     };
     return this.#button({ policy, verb: "Approve", subject: `stage ${status.name}`, write: approving(status), effect }, status.phase === "AwaitingApproval" ? "primary" : "");
   }
@@ -31,7 +31,7 @@ export class Steering {
   skipButton(policy, { row, state }) {
     if (state === "UpToDate") return nothing;
     const skips = state !== "Skipped";
-    const effect = () => (skips ? "The rollout goes on without this cluster, even if it has failed." : "The cluster takes its change in its turn, and later stages wait for it.");
+    const effect = () => (skips ? "The rollout continues without this cluster, even if it has failed." : "The cluster is updated with its stage, and later stages wait for it.");
     return this.#button({ policy, verb: skips ? "Skip" : "Include", subject: row.name, write: skipping(row.id, row.rollout.change, skips), effect }, "plain");
   }
 

@@ -49,8 +49,8 @@ export function timeBar({ about, entries: all }, entries, chosen, now) {
         .value=${sliding ? position : live(position)} @input=${slide}>
     </div>
     <div class="choice">
-      ${stepLink(neighbour(entries, chosen ?? Infinity, -1), "[", "One act earlier", "back")}
-      ${stepLink(chosen === undefined ? undefined : neighbour(entries, chosen, 1), "]", "One act later", "open")}
+      ${stepLink(neighbour(entries, chosen ?? Infinity, -1), "[", "Previous event", "back")}
+      ${stepLink(chosen === undefined ? undefined : neighbour(entries, chosen, 1), "]", "Next event", "open")}
       ${chosen === undefined
         ? html`<a class="button plain" href=${linkWith({ at: "1s" })}>Choose a time</a><b>Now</b>`
         : html`<input type="datetime-local" step="1" aria-label="Date and time" .value=${localTime(chosen)} @change=${enter}>

@@ -16,7 +16,7 @@ const reasonView = (reason) => html`<p class="reason">${reason}</p>`;
 /** @param {{path: string, before?: any, after?: any, hidden?: boolean}[]} changes */
 export function fieldChanges(changes) {
   const values = ({ before, after, hidden }) => {
-    if (hidden) return html`<i>changed; the value is not kept</i>`;
+    if (hidden) return html`<i>changed; the value is not recorded</i>`;
     return html`${before === undefined ? nothing : html`<del>${showValue(before)}</del> → `}<ins>${showValue(after)}</ins>`;
   };
   return html`<ul class="changes">${changes.map((change) => html`<li><span>${change.path}</span> ${values(change)}</li>`)}</ul>`;

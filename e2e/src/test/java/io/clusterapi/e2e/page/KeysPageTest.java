@@ -46,7 +46,7 @@ class KeysPageTest {
       user.click("Certificates");
       user.type("[type=search]", "keys/vault");
       user.seesCount("[data-holder]", 5);
-      user.sees("[data-holder='Secret vault-ca']", "Cluster authority", "3,649 d left");
+      user.sees("[data-holder='Secret vault-ca']", "Cluster CA", "3,649 d left");
       user.capture("certificates");
       assertThat(clusterctl(0, "get certificates").lines())
           .hasSize(6)

@@ -363,7 +363,7 @@ class PageTest {
     user.run("window.sameDocument = true");
     stack.local().kill(Component.MACHINE);
     try {
-      user.sees(".outage", "machine service does not answer");
+      user.sees(".outage", "machine service is not responding");
     } finally {
       stack.local().startService(Component.MACHINE);
     }
@@ -447,7 +447,7 @@ class PageTest {
 
     user.fill("name", "kiosk");
     user.click("Delete");
-    user.sees(".blank", "This cluster is gone");
+    user.sees(".blank", "This cluster no longer exists");
     assertThat(stack.ledger().live("kiosk")).isEmpty();
     user.sees(".entry", "Deleted Cluster kiosk");
 

@@ -159,7 +159,7 @@ class RolloutsPageTest {
     user.sees("[data-stage=canary] [data-cluster]", "Failed", "Skip");
     user.sees("[data-stage=prod]", "2 held");
     user.sees("[data-window=sale]", "Frozen");
-    user.sees("[aria-label='In no stage']", "lab");
+    user.sees("[aria-label='Not in any stage']", "lab");
     user.capture("rollouts");
     assertThat(kubectl("get rolloutpolicies,maintenancewindows"))
         .containsPattern("fleet +canary +False")

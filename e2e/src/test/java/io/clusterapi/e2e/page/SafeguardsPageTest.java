@@ -126,7 +126,7 @@ class SafeguardsPageTest {
     clouds.fillEtcd("shop", Map.of("live", 1 << 20, "snapshots", "FLIPPED_BYTE"));
     clusterctl(1, "snapshot take shop --name broken --timeout " + Settings.patience().toSeconds());
     clouds.fillEtcd("shop", Map.of("live", 1 << 20, "snapshots", "NONE"));
-    user.sees(PROBLEM, "Snapshots fail", "etcd");
+    user.sees(PROBLEM, "Snapshots are failing", "etcd");
     user.capture("snapshot-problem");
 
     apply(
@@ -146,17 +146,17 @@ class SafeguardsPageTest {
     user.sees(
         "[data-plan=planned]",
         "2 machines will be deleted",
-        "parts in the cloud",
+        "resources in the cloud",
         "4 keys",
-        "The snapshots stay");
+        "The snapshots are kept");
     user.choose("grace", "In a day");
     user.fill("name", "shop");
-    user.sees("dialog", "You can call it off");
+    user.sees("dialog", "You can cancel the deletion");
     user.sees("[data-plan=planned]", "2 machines will be deleted");
     user.capture("deletion-plan");
     user.click("Delete");
 
-    user.sees(PENDING, "will be deleted at", "Call off");
+    user.sees(PENDING, "will be deleted at", "Cancel deletion");
   }
 
   @Test
@@ -170,7 +170,7 @@ class SafeguardsPageTest {
     assertThat(move(0, "--from-directory", "archive")).contains("arrives held");
     shop.awaitReady(1, 1);
 
-    user.sees(PENDING, "is held", "came from a file");
+    user.sees(PENDING, "is on hold", "came from a file");
     stack
         .api()
         .patch(
@@ -190,8 +190,8 @@ class SafeguardsPageTest {
     setProtection("'true'");
     try {
       user.sees(".facts", "Deletion protected");
-      user.sees(PENDING, "is held");
-      user.click("Call off");
+      user.sees(PENDING, "is on hold");
+      user.click("Cancel deletion");
       user.seesCount(PENDING, 0);
       assertThat(list("DeletionRequest")).isEmpty();
 
@@ -220,7 +220,7 @@ class SafeguardsPageTest {
   @Order(7)
   void snapshotsOutliveTheClusterAndTheirFilesOutliveTheNamespace() throws Exception {
     shop.delete();
-    user.sees(".blank", "This cluster is gone");
+    user.sees(".blank", "This cluster no longer exists");
     user.sees(READY, "EtcdSnapshot first");
     user.open("/#/");
     List<Path> files = findFiles(".manifest");
