@@ -1,20 +1,20 @@
 # The meaning of this module's settings, for docs/reference/settings.md: see CONTRIBUTING.md.
 Kafka:
-  capi.kafka.bootstrap-servers: The brokers, `HOST:PORT` separated by commas.
+  capi.kafka.bootstrap-servers: Comma-separated `HOST:PORT` addresses of the brokers.
   capi.kafka.security-protocol:
-    default: what the other settings need
-    meaning: '`PLAINTEXT`, `SSL`, `SASL_SSL` or `SASL_PLAINTEXT`. Set `SSL` for TLS with an authority the JDK trusts and no client certificate.'
+    default: derived from the other settings
+    meaning: '`PLAINTEXT`, `SSL`, `SASL_SSL` or `SASL_PLAINTEXT`. Set `SSL` to use TLS with the JDK''s trust store and without a client certificate.'
   capi.kafka.tls.ca:
-    default: what the JDK trusts
-    meaning: PEM file with the authority of the brokers' certificates.
+    default: the JDK's trust store
+    meaning: PEM file with the brokers' CA certificate.
   capi.kafka.tls.certificate: PEM file with the client certificate, for mutual TLS.
-  capi.kafka.tls.key: PEM file with the key of `capi.kafka.tls.certificate`, not encrypted.
+  capi.kafka.tls.key: PEM file with the unencrypted private key for `capi.kafka.tls.certificate`.
   capi.kafka.sasl.mechanism: '`SCRAM-SHA-512`, `SCRAM-SHA-256`, `PLAIN` or `OAUTHBEARER`.'
-  capi.kafka.username: The user; with OAUTHBEARER the client id.
-  capi.kafka.password-file: File with the password; with OAUTHBEARER the client secret.
-  capi.kafka.password: The password, instead of a file; meant for the environment variable `CAPI_KAFKA_PASSWORD`.
-  capi.kafka.oauth.token-endpoint: Address that gives out tokens for OAUTHBEARER.
-  capi.kafka.oauth.scope: Scope of the tokens.
+  capi.kafka.username: SASL username, or the client ID for OAUTHBEARER.
+  capi.kafka.password-file: File with the SASL password, or with the client secret for OAUTHBEARER.
+  capi.kafka.password: SASL password, as an alternative to a file. Set it through the environment variable `CAPI_KAFKA_PASSWORD`.
+  capi.kafka.oauth.token-endpoint: URL of the OAuth token endpoint for OAUTHBEARER.
+  capi.kafka.oauth.scope: OAuth scope to request.
   capi.kafka.oauth.ca:
-    default: what the JDK trusts
-    meaning: PEM file with the authority of the token endpoint's certificate.
+    default: the JDK's trust store
+    meaning: PEM file with the token endpoint's CA certificate.

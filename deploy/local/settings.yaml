@@ -2,9 +2,9 @@
 Local stack:
   capi.local.state:
     default: '`.local`'
-    meaning: The state folder.
-  capi.local.port-offset: 'Added to each port that is not set: `100` lets a second stack run on the machine.'
-  capi.local.<part>.port: Port of a part of the stack.
+    meaning: State directory, which contains the data, keys and logs.
+  capi.local.port-offset: Number added to every port that is not set explicitly. For example, `100` lets a second stack run on the same machine.
+  capi.local.<part>.port: Port of one component, such as `gateway` or `kafka`.
   capi.local.secure:
     default: '`false`; always `true` on an installation'
     meaning: Whether the embedded broker, the metrics and the simulator [require credentials](../guide/external-access.md#listeners).
@@ -20,10 +20,10 @@ Local stack:
     meaning: 'Where a [reverse proxy](../guide/external-access.md#behind-a-reverse-proxy) terminates TLS for `capi.external-url`: `none`, `local` or `remote`.'
   capi.external-ca-file: PEM file with the CA of your own certificate or your proxy's, for kubeconfigs and client settings.
   capi.local.server-address: The IP address or DNS name at which an installation's [other servers](../guide/high-availability.md) reach this one.
-  capi.local.start-timeout: Seconds that a starting process may be idle; a busy one gets ten times as long.
-  capi.local.heap: Largest heap of a service, MB; enough for some 300 small clusters. An installation [computes its default](../guide/installation.md#memory).
-  capi.local.kafka.heap: Largest heap of the embedded broker, MB. An installation computes its default.
+  capi.local.start-timeout: Seconds that a starting process may be idle before its start fails. A busy process gets ten times as long.
+  capi.local.heap: Maximum heap of each service, in MB. The default is enough for about 300 small clusters. An installation [computes its default](../guide/installation.md#memory).
+  capi.local.kafka.heap: Maximum heap of the embedded broker, in MB. An installation computes its default.
   capi.local.compiler: 'The highest tier of the JIT compiler: `c1` starts faster and needs less memory, `c2` optimizes hot code.'
   capi.local.cloud: '`sim` or `real`: the default of `--cloud` for `up` and `install`.'
-  capi.local.replicas: Active processes of each service but the gateway, 6 at most; change it while the stack is down.
-  capi.local.providers: 'Providers that always run: names separated by commas, or `all`; those of earlier clusters run anyway.'
+  capi.local.replicas: Number of active replicas of each service except the gateway, at most 6. Stop the stack before you change it.
+  capi.local.providers: Comma-separated providers that always run, or `all`. Previously used providers also run.

@@ -4,30 +4,30 @@ All services:
   capi.http.port: Port to listen on.
   capi.http.advertised-host:
     default: '`capi.http.host`; where that is `0.0.0.0`, the machine''s address'
-    meaning: Where [other processes of the service](../guide/operations.md#several-processes-of-a-service) reach this one; in Kubernetes, the Pod's IP.
-  capi.http.shutdown-delay: How long a process serves on after SIGTERM while it reports that it is not ready, since a Kubernetes Service still sends requests for a moment.
-  capi.tracing.endpoint: Address of a collector that takes OTLP over HTTP, such as `http://collector:4318`; needs a [build with tracing](../guide/operations.md#traces).
-  capi.log.level: '`DEBUG`, `INFO`, `WARN`, `ERROR`.'
+    meaning: Address at which [other replicas of the service](../guide/operations.md#several-processes-of-a-service) reach this one. On Kubernetes, use the Pod's IP address.
+  capi.http.shutdown-delay: How long a process keeps serving after SIGTERM while reporting that it is not ready. This gives a Kubernetes Service time to stop routing requests to it.
+  capi.tracing.endpoint: URL of an OTLP/HTTP collector, such as `http://collector:4318`. Requires a [build with tracing](../guide/operations.md#traces).
+  capi.log.level: 'Log level: `DEBUG`, `INFO`, `WARN` or `ERROR`.'
 Kafka:
-  capi.kafka.partitions: Partitions of topics a service creates; do not change it later, since that breaks the order of a cluster's records.
-  capi.kafka.replication: Copies of each record on topics a service creates; -1 is the broker's default. With a number, a service refuses to start when a state topic has fewer.
+  capi.kafka.partitions: Number of partitions of the topics that a service creates. Do not change it later, because that breaks the ordering of a cluster's records.
+  capi.kafka.replication: Replication factor of the topics that a service creates, or -1 for the broker's default. If you set a factor, a service does not start while a state topic has fewer replicas.
 PostgreSQL:
-  capi.postgres.pool-size: Most connections of a process to the database.
-  capi.postgres.call-timeout: After this time without an answer, a call fails and its connection is closed. The server gives up a wait for a lock and an idle transaction after the same time. A statement of a migration may take 5 min.
+  capi.postgres.pool-size: Maximum number of database connections per process.
+  capi.postgres.call-timeout: Timeout after which a database call fails and its connection is closed. It is also the server's timeout for locks and idle transactions. A migration statement may take 5 minutes.
 Services with a store:
   capi.secrets.key-file:
     default: none, required where Secrets are stored
-    meaning: File with 32 random bytes in base64, the key Secrets are encrypted with; without it they cannot be read again. It has [several lines](../guide/plane-keys.md#the-secret-encryption-key) after a rotation.
-  capi.feature-level.raise-at-start: Whether a service raises its [feature level](../guide/kubernetes.md#upgrade) when it starts; only for installations that stop all services for an upgrade. The local stack sets `true`.
-  capi.replicas.active: Whether [all processes of a service work](../guide/replicas.md).
-  capi.leadership.candidate: With `false`, the process checks its settings and forwards requests, but never leads or migrates; `clusterctl upgrade apply` tries a new version this way.
-  capi.reconcile.at-once: Clusters planned and committed at the same time. Its former name `capi.lanes.at-once` still works.
-  capi.reconcile.threads: Threads that plan. Its former name `capi.lanes.threads` still works.
-  capi.reconcile.clusters-in-memory: Clusters kept in memory between reconciliations; a service reads the others from the database when they change. Its former name `capi.lanes.slices-in-memory` still works.
-  capi.conditions.settle: How long [changes without consequences](../adr/0017-changes-nobody-acts-on-wait.md) may wait; zero for not at all.
-  capi.operations.at-once: Operations tried at the same time.
-  capi.journal.kept-in-memory: Most journal entries kept in memory for relay and watches.
-  capi.journal.bytes-in-memory: Most memory for journal entries, estimated; the default holds some 600 entries of usual size. A reader that is further behind reads the table.
+    meaning: 'File with the Secret encryption key: 32 random bytes in base64. Stored Secrets cannot be read without it. After a rotation, the file has [several lines](../guide/plane-keys.md#the-secret-encryption-key).'
+  capi.feature-level.raise-at-start: Whether a service raises its [feature level](../guide/kubernetes.md#upgrade) at startup. Enable it only if you stop all services for an upgrade. The local stack sets `true`.
+  capi.replicas.active: Whether [all replicas of a service share the work](../guide/replicas.md), instead of only the leader.
+  capi.leadership.candidate: If `false`, the process validates its settings and forwards requests, but never becomes the leader or migrates the database. `clusterctl upgrade apply` uses this to test a new version.
+  capi.reconcile.at-once: Maximum number of clusters that are reconciled concurrently. The former name `capi.lanes.at-once` still works.
+  capi.reconcile.threads: Number of reconciliation threads. The former name `capi.lanes.threads` still works.
+  capi.reconcile.clusters-in-memory: Number of clusters that are cached between reconciliations. Other clusters are read from the database when they change. The former name `capi.lanes.slices-in-memory` still works.
+  capi.conditions.settle: How long a service may delay writing [changes that trigger no action](../adr/0017-changes-nobody-acts-on-wait.md). Zero disables the delay.
+  capi.operations.at-once: Maximum number of concurrent operations, such as cloud calls.
+  capi.journal.kept-in-memory: Maximum number of entries of the change journal that are cached for watches and for publishing to Kafka.
+  capi.journal.bytes-in-memory: Approximate memory limit for cached journal entries. The default is enough for about 600 typical entries. Older entries are read from the database.
 Gateway:
-  capi.services.bridge.url: Address of bridge-svc; with it, cluster-svc admits Clusters and classes with [foreign kinds](../guide/topology.md#foreign-kinds).
-  capi.host.left-versions: Groups or `GROUP/VERSION`s, separated by commas, that the host serves for [foreign providers](../guide/kubernetes.md#foreign-providers); give it to all services.
+  capi.services.bridge.url: URL of bridge-svc. If it is set, cluster-svc accepts Clusters and ClusterClasses that use [foreign kinds](../guide/topology.md#foreign-kinds).
+  capi.host.left-versions: Comma-separated API groups or `GROUP/VERSION`s that the host cluster serves for [foreign providers](../guide/kubernetes.md#foreign-providers). Set it on all services.

@@ -1,12 +1,12 @@
 # The meaning of this module's settings, for docs/reference/settings.md: see CONTRIBUTING.md.
 Gateway:
-  capi.host.enabled: 'Whether the API server of a Kubernetes cluster passes requests on to the gateway: see [API](../guide/api.md#access-through-a-host-cluster); bridge-svc needs `true`.'
+  capi.host.enabled: Whether a host cluster's API server [forwards requests to the gateway](../guide/api.md#access-through-a-host-cluster). bridge-svc requires `true`.
   capi.host.url:
-    default: of the Pod's cluster
-    meaning: Address of that API server.
+    default: from the Pod's cluster
+    meaning: URL of the host cluster's API server.
   capi.host.token-file:
-    default: of the Pod's service account
-    meaning: File with the token that the gateway or bridge-svc shows it.
+    default: from the Pod's ServiceAccount
+    meaning: File with the token that the gateway or bridge-svc uses to authenticate to the host cluster.
   capi.host.ca-file:
-    default: of the Pod's service account
-    meaning: PEM file with the authority of its certificate.
+    default: from the Pod's ServiceAccount
+    meaning: PEM file with the CA certificate of the host cluster's API server.

@@ -1,14 +1,14 @@
 # The meaning of this module's settings, for docs/reference/settings.md: see CONTRIBUTING.md.
 All services:
-  capi.http.max-body: Most bytes of a request body, and of a submission on `capi.manifests.v1`; larger ones get 413.
+  capi.http.max-body: Maximum size in bytes of a request body, or of a submission on `capi.manifests.v1`. Larger ones are rejected with status 413.
   capi.internal.token-file:
     default: none, required
-    meaning: File with the secret the services of an installation share, at least 16 characters; [several](../guide/plane-keys.md#the-internal-token) during a rotation. With this secret, a client can make requests on behalf of any user.
+    meaning: File with the token that the services use to authenticate to each other, at least 16 characters long. It contains [several tokens](../guide/plane-keys.md#the-internal-token) during a rotation. Anyone who has the token can impersonate any user.
   capi.monitoring.token-file: File with the bearer tokens for [metrics and health details](../guide/external-access.md#prometheus), one on each line. Without it, they need no credentials. An installation sets it.
-  capi.internal.tls.certificate: PEM file with the certificate by which the [services know each other](../guide/configuration.md#tls-between-services).
-  capi.internal.tls.key: PEM file with the key of `capi.internal.tls.certificate`, not encrypted.
-  capi.internal.tls.ca: PEM file with the authority of these certificates.
-  capi.services.<owner>.url: Address of the service that owns a kind, `http://HOST:PORT`, with TLS `https://HOST:PORT`; `<owner>` is `cluster`, `machine`, `controlplane`, or a provider's name. Commas separate the addresses of replicas. The gateway serves the kinds of the services whose address it has. The three core services need all addresses; providers need those of the core services. With only that of `controlplane`, a provider retains every deleted template.
+  capi.internal.tls.certificate: PEM file with the certificate for [mutual TLS between the services](../guide/configuration.md#tls-between-services).
+  capi.internal.tls.key: PEM file with the unencrypted private key for `capi.internal.tls.certificate`.
+  capi.internal.tls.ca: PEM file with the CA certificate for TLS between the services.
+  capi.services.<owner>.url: 'URL of a service: `http://HOST:PORT`, or `https://HOST:PORT` with TLS. Separate the URLs of replicas with commas. `<owner>` is `cluster`, `machine`, `controlplane` or a provider''s name. The gateway serves only the kinds of services whose URL it has. The three core services need all URLs, and providers need those of the core services. A provider that has only the URL of `controlplane` retains every deleted template.'
   capi.log.rotated-directory: Directory whose `*.log` files the service [rotates](../guide/operations.md#logs-and-disk-space). `./capi` sets it.
   capi.disk.directory: Directory whose disk the health check watches. `./capi` sets it for the gateway.
-  capi.disk.min-free-mb: With less free space on that disk, the process reports that it is not healthy. 0 turns the check off.
+  capi.disk.min-free-mb: Free space in `capi.disk.directory`, in MB, below which the process reports that it is unhealthy. 0 disables the check.

@@ -1,24 +1,24 @@
 # The meaning of this module's settings, for docs/reference/settings.md: see CONTRIBUTING.md.
 cluster-svc:
-  capi.addons.allowed-repositories: The repositories and registries that [add-ons](../guide/addons.md) may name, as the starts of their URLs, separated by commas.
-  capi.addons.mirrors: Mirrors of such URLs, `FROM=TO`, separated by commas. Each `FROM` is allowed too.
-  capi.addons.helm-at-once: Processes of Helm at the same time. One chart gets half of them, and one namespace all but one.
-  capi.addons.helm-mebibytes: The memory at which a process of Helm is ended.
-  capi.addons.helm-processor-time: The computing time at which a process of Helm is ended.
-  capi.preflight.api-quiet-period: How long a removed API must get no request before the [pre-flight](../guide/upgrade-cluster.md#pre-flight) lets it pass.
-  capi.workload.ping-interval: How often cluster-svc sends an HTTP/2 PING to a workload cluster that has several API servers. After 3 s without an answer it connects anew. `0` turns pings off.
+  capi.addons.allowed-repositories: Comma-separated URL prefixes of the Helm repositories and registries that [add-ons](../guide/addons.md) may use.
+  capi.addons.mirrors: Comma-separated mirrors of Helm repositories and registries, as URL prefixes in the form `FROM=TO`. Each `FROM` also counts as an allowed repository.
+  capi.addons.helm-at-once: Maximum number of concurrent Helm processes. A single chart can use half of them, and a single namespace all but one.
+  capi.addons.helm-mebibytes: Memory limit of a Helm process, in MiB. A process that exceeds it is stopped.
+  capi.addons.helm-processor-time: CPU time limit of a Helm process. A process that exceeds it is stopped.
+  capi.preflight.api-quiet-period: How long an API that an upgrade removes must be unused before the [pre-flight check](../guide/upgrade-cluster.md#pre-flight) passes.
+  capi.workload.ping-interval: How often cluster-svc sends an HTTP/2 PING to a workload cluster that has several API servers. It reconnects after 3 s without a response. `0` disables pings.
   capi.workload.probe-interval: How often cluster-svc probes the API server of a workload cluster, after connecting and after a failure. After five failures in a row the Cluster's `RemoteConnectionProbe` becomes false.
-  capi.workload.probe-interval-steady: How often cluster-svc probes an API server that has answered for a minute. A failed watch causes a probe at once.
-  capi.extensions.client-certificate: The PEM file of the certificate that cluster-svc shows to extensions; read again when it changes.
-  capi.extensions.client-key: PEM file with the key of `capi.extensions.client-certificate`.
-  capi.extensions.service-addresses: 'Where [extensions](../guide/extensions.md) answer whose Service DNS cannot resolve: `NAMESPACE/NAME[:PORT]=HOST:PORT`, separated by commas. The certificate must name `NAME.NAMESPACE.svc`.'
-  capi.workload.threads: Calls to workload clusters that may wait at the same time.
+  capi.workload.probe-interval-steady: How often cluster-svc probes an API server that has been responding for a minute. A failed watch triggers a probe immediately.
+  capi.extensions.client-certificate: PEM file with the client certificate that cluster-svc presents to runtime extensions. It is reloaded when it changes.
+  capi.extensions.client-key: PEM file with the private key for `capi.extensions.client-certificate`.
+  capi.extensions.service-addresses: Comma-separated addresses of [runtime extensions](../guide/extensions.md) whose Service names DNS cannot resolve, as `NAMESPACE/NAME[:PORT]=HOST:PORT`. An extension's certificate must be valid for `NAME.NAMESPACE.svc`.
+  capi.workload.threads: Maximum number of concurrent blocking calls to workload clusters.
   capi.history.retention: How long the [history](../guide/history.md) of a cluster is kept, at least `1M`.
-  capi.history.bytes-per-cluster: Most bytes of history for each cluster, before compression and beside one state of each object; at least `65536`.
-  capi.quota.clusters-per-namespace: The most Clusters in one namespace; see [Quotas](../guide/machines.md#quotas).
-  capi.quota.rollout-policies-per-namespace: The most [RolloutPolicies](../guide/rollouts.md) in one namespace.
+  capi.history.bytes-per-cluster: Maximum uncompressed size of each cluster's history in bytes, not counting one full copy of each object. The minimum is `65536`.
+  capi.quota.clusters-per-namespace: Maximum number of Clusters per namespace. See [Quotas](../guide/machines.md#quotas).
+  capi.quota.rollout-policies-per-namespace: Maximum number of [RolloutPolicies](../guide/rollouts.md) per namespace.
 Services with a store:
-  capi.workload.allowed-proxies: The [proxies](../guide/configuration.md#proxies) that the kubeconfig of a workload cluster may name, `http://HOST:PORT` or `socks5://HOST:PORT`, separated by commas.
+  capi.workload.allowed-proxies: Comma-separated [proxies](../guide/configuration.md#proxies) that a workload cluster's kubeconfig may use, as `http://HOST:PORT` or `socks5://HOST:PORT`.
   capi.workload.dns-servers:
     default: the system's
-    meaning: DNS servers that know the names of workload API servers, `ADDRESS` or `ADDRESS:PORT`, separated by commas; for a cloud with its own DNS, such as MAAS.
+    meaning: Comma-separated DNS servers that resolve the names of workload API servers, as `ADDRESS` or `ADDRESS:PORT`. Set it for a cloud that has its own DNS, such as MAAS.

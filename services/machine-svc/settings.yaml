@@ -1,4 +1,4 @@
 # The meaning of this module's settings, for docs/reference/settings.md: see CONTRIBUTING.md.
 machine-svc:
-  capi.remediation.kubeconfig: Kubeconfig of the Kubernetes API with the remediation templates that MachineHealthChecks name.
-  capi.quota.machines-per-namespace: The most declared Machines in one namespace.
+  capi.remediation.kubeconfig: Kubeconfig of the cluster that contains the remediation templates to which MachineHealthChecks refer.
+  capi.quota.machines-per-namespace: Maximum number of desired Machines per namespace.

@@ -2,22 +2,22 @@
 Providers:
   capi.aws.endpoint:
     default: AWS' own
-    meaning: Address of all AWS services, for example of the simulator.
+    meaning: Endpoint override for all AWS services, such as the simulator's URL.
   capi.aws.ec2.endpoint:
     default: '`capi.aws.endpoint`'
-    meaning: Address of EC2 alone.
+    meaning: Endpoint override for EC2.
   capi.aws.elasticloadbalancing.endpoint:
     default: '`capi.aws.endpoint`'
-    meaning: Address of Elastic Load Balancing alone.
+    meaning: Endpoint override for Elastic Load Balancing.
   capi.aws.secretsmanager.endpoint:
     default: '`capi.aws.endpoint`'
-    meaning: Address of Secrets Manager alone; instances get it too.
+    meaning: Endpoint override for Secrets Manager. Instances also use it.
   capi.aws.ssm.endpoint:
     default: '`capi.aws.endpoint`'
-    meaning: Address of Systems Manager alone; instances get it too.
+    meaning: Endpoint override for Systems Manager. Instances also use it.
   capi.aws.sts.endpoint:
     default: '`capi.aws.endpoint`'
-    meaning: Address of the Security Token Service alone, where roles are assumed.
-  capi.aws.identity-namespace: Where the Secrets of AWSClusterStaticIdentities are.
-  capi.aws.role-policies: ARNs that `roleAdditionalPolicies` may name; a final `*` matches any rest. Every tenant can get their rights.
-  capi.aws.call-timeout: After this time the result of a call counts as unknown, and the provider checks it.
+    meaning: Endpoint override for the Security Token Service (STS), which is used to assume roles.
+  capi.aws.identity-namespace: Namespace that contains the Secrets of AWSClusterStaticIdentities.
+  capi.aws.role-policies: IAM policy ARNs that are allowed in `roleAdditionalPolicies`. A trailing `*` is a wildcard. Every tenant can obtain the permissions of these policies.
+  capi.aws.call-timeout: Timeout for each API call. After a timeout, the provider checks whether the call took effect.

@@ -2,12 +2,12 @@
 Providers:
   capi.azure.endpoint:
     default: Azure's own
-    meaning: Address of Resource Manager, for example of the simulator.
+    meaning: Endpoint override for Azure Resource Manager, such as the simulator's URL.
   capi.azure.authority-host:
     default: Azure's own
     meaning: Address of the token endpoint.
   capi.azure.metadata-endpoint: Address of the instance metadata service, which identities of type UserAssignedMSI ask for tokens.
   capi.azure.federated-token-file:
     default: environment variable `AZURE_FEDERATED_TOKEN_FILE`
-    meaning: File with the token that identities of type WorkloadIdentity show.
-  capi.azure.call-timeout: After this time the result of a call counts as unknown, and the provider checks it.
+    meaning: File with the federated token for identities of type WorkloadIdentity.
+  capi.azure.call-timeout: Timeout for each API call. After a timeout, the provider checks whether the call took effect.

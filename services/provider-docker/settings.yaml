@@ -6,6 +6,6 @@ Providers:
   capi.docker.pull: Whether the engine may pull a missing image; with `false` the machine waits for it.
   capi.docker.node-image: Image of a machine without `customImage`; `{version}` stands for the Machine's version.
   capi.docker.load-balancer-image: Image with HAProxy 2.2 or newer.
-  capi.docker.addresses: Range from which each cluster's network gets a /24; choose one that the host does not use.
-  capi.docker.allowed-mounts: Paths of the engine's host that `extraMounts` may name, separated by commas.
-  capi.docker.call-timeout: After this time the result of a call counts as unknown, and the provider checks it.
+  capi.docker.addresses: CIDR block from which each cluster's network gets a /24. Choose one that the host does not use.
+  capi.docker.allowed-mounts: Comma-separated paths on the container engine's host that are allowed in `extraMounts`.
+  capi.docker.call-timeout: Timeout for each API call. After a timeout, the provider checks whether the call took effect.

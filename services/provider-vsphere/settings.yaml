@@ -2,10 +2,10 @@
 Providers:
   capi.vsphere.endpoint:
     default: the vCenter itself
-    meaning: Address used for every vCenter, for example of the simulator.
-  capi.vsphere.username: Account for clusters whose VSphereCluster names no identity.
+    meaning: Endpoint override for every vCenter, such as the simulator's URL.
+  capi.vsphere.username: vCenter username for clusters whose VSphereCluster specifies no identity.
   capi.vsphere.password: The password of `capi.vsphere.username`.
-  capi.vsphere.servers: The vCenters that may get that password and those of VSphereClusterIdentities, written as in `spec.server` and separated by commas; `*` allows any. Not checked with `capi.vsphere.endpoint`.
-  capi.vsphere.identity-namespace: Where the Secrets of VSphereClusterIdentities are.
-  capi.vsphere.verify-certificates: Whether a vCenter without `thumbprint` has to be signed by an authority the JDK trusts.
-  capi.vsphere.call-timeout: After this time the result of a call counts as unknown, and the provider checks it.
+  capi.vsphere.servers: Comma-separated vCenters to which the provider may send `capi.vsphere.password` and the passwords of VSphereClusterIdentities. Write them as in `spec.server`, or use `*` to allow any. Ignored if `capi.vsphere.endpoint` is set.
+  capi.vsphere.identity-namespace: Namespace that contains the Secrets of VSphereClusterIdentities.
+  capi.vsphere.verify-certificates: Whether the certificate of a vCenter without a `thumbprint` is verified against the JDK's trust store.
+  capi.vsphere.call-timeout: Timeout for each API call. After a timeout, the provider checks whether the call took effect.

@@ -10,24 +10,24 @@ final class ReasonsPage {
       """
       # Reasons
 
-      Generated from [the catalogue](../../libs/resource-model/src/main/resources/reasons). \
-      It has the reasons of conditions, events and failed operations.
+      This page lists the reasons that appear in conditions, events and failed operations. \
+      It is generated from [the catalog](../../libs/resource-model/src/main/resources/reasons).
 
-      - **Cause** is the answer to [what a cluster waits for](../guide/waiting.md) when this reason stops it. \
-      A more exact cause comes first, such as a freeze before a closed window. \
-      The cell is empty if the reason stops no cluster, or if other facts decide the answer.
-      - **Fault** says that something has failed, and waiting alone may not mend it. \
-      The page shows an unmet condition with such a reason in red. \
-      A fault of a Machine's host, bootstrap data or Node sets `FaultFree=False`. \
-      So does a host that stops being ready after its Node has joined.
+      - **Cause** is reported as [what a cluster is waiting for](../guide/waiting.md) when this reason blocks the cluster. \
+      A more specific cause takes precedence, such as a freeze over a closed maintenance window. \
+      The cell is empty if the reason never blocks a cluster, or if the cause depends on other facts.
+      - **Fault** means that something has failed, and may not recover on its own. \
+      The web UI shows an unmet condition with such a reason in red. \
+      A fault in a Machine's instance, bootstrap data or Node sets `FaultFree=False`. \
+      So does an instance that stops being ready after its Node has joined.
 
-      Other providers and newer services may give reasons that are not listed. \
+      Foreign providers and newer services may report reasons that are not listed. \
       Such a reason is a fault if it ends in `%s` and its condition is False. \
       On a provider's object, its cause is then `CloudCallFails`.
 
-      A provider's condition may also have a severity. `Error` shows in red. \
-      Unless the reason has a more exact cause, `Error` gives `ProviderFault` and `Warning` gives `CloudCallFails`. \
-      `Deleted` with `Info` marks a part that the provider has removed on purpose.
+      A provider's condition may also have a severity. `Error` is shown in red. \
+      Unless the reason has a more specific cause, `Error` maps to `ProviderFault`, and `Warning` to `CloudCallFails`. \
+      `Deleted` with the severity `Info` marks a cloud resource that the provider has removed intentionally.
 
       A True condition may repeat its type as its reason.
       """;
