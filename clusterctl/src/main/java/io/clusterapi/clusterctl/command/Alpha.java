@@ -10,7 +10,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "alpha",
     hidden = true,
-    description = "Holds rollout and topology, as upstream's clusterctl does.",
+    description =
+        "Provides the rollout and topology commands under the same names as upstream's clusterctl.",
     subcommands = {Rollout.class, Topology.class},
     synopsisSubcommandLabel = "COMMAND")
 final class Alpha implements Runnable {

@@ -11,10 +11,10 @@ import picocli.CommandLine.Spec;
 /** {@code completion}. */
 @Command(
     name = "completion",
-    description = "Prints a script that completes commands and options in a shell.",
+    description = "Prints a shell completion script.",
     footer = {
       "",
-      "It changes nothing. Examples, for the current shell:",
+      "It changes nothing. To enable completion in the current shell:",
       "  source <(clusterctl completion bash)",
       "  clusterctl completion fish | source"
     })

@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
     name = "delete",
     description = {
       "Deletes providers, the management plane, or a cluster.",
-      "With options it deletes services that init installed, and nothing in a cloud. It refuses while they manage clusters. Stored objects and keys stay unless you include them."
+      "With options, deletes the services that init installed, but no cloud resources. The command fails while those services manage clusters. Stored objects and keys are kept unless you add --include-crd or --include-namespace."
     },
     subcommands = DeleteCluster.class,
     abbreviateSynopsis = true)
@@ -39,19 +39,19 @@ final class Delete implements Runnable {
   @Option(
       names = "--include-crd",
       description =
-          "With --all: also deletes the stored objects, that is the volumes of Kafka and PostgreSQL. With a foreign provider: also its CRDs.")
+          "With --all, also deletes the volumes of Kafka and PostgreSQL, which contain all stored objects. With a foreign (third-party) provider, also deletes its CRDs.")
   private boolean data;
 
   @Option(
       names = "--include-namespace",
       description =
-          "With --all: also deletes capi-system with its volumes, keys and all else in it. With a foreign provider: also its namespace.")
+          "With --all, also deletes the namespace capi-system and everything in it, including volumes and keys. With a foreign provider, also deletes its namespace.")
   private boolean namespace;
 
   @Option(
       names = "--orphan-clusters",
       description =
-          "Goes on although clusters exist, or may exist. They keep running, and nothing repairs them.")
+          "Continues even if clusters exist or might exist. They keep running, but are no longer repaired.")
   private boolean orphan;
 
   Delete(Terminal terminal) {

@@ -34,14 +34,15 @@ final class AccessOptions {
       names = "--role",
       paramLabel = "NAME",
       defaultValue = "view",
-      description = "view, edit, admin, or a role of your own. Default: view.")
+      description =
+          "Your role in the workload cluster: view, edit, admin, or a custom role. Default: view.")
   private String role;
 
   @Option(
       names = "--duration",
       paramLabel = "TIME",
       defaultValue = "1h",
-      description = "Life of each credential, from 1m to 12h. Default: 1h.")
+      description = "Lifetime of each credential, from 1m to 12h. Default: 1h.")
   private String duration;
 
   /** The cached credential while it lasts and the cluster takes it; else a new one. */

@@ -7,7 +7,7 @@ import picocli.CommandLine.Spec;
 /** {@code get}. */
 @Command(
     name = "get",
-    description = "Prints what belongs to a cluster.",
+    description = "Prints kubeconfigs, certificate expiry dates and safety reports.",
     subcommands = {
       GetKubeconfig.class,
       GetAccess.class,

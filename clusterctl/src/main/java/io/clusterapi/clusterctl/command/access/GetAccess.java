@@ -8,7 +8,8 @@ import picocli.CommandLine.Option;
 /** {@code get access}. */
 @Command(
     name = "access",
-    description = "Prints a kubeconfig with short-lived credentials in your own name.",
+    description =
+        "Prints a kubeconfig with short-lived personal credentials for a workload cluster.",
     footer = {"", "Example:", "  clusterctl get access demo --role edit > demo.kubeconfig"})
 final class GetAccess implements Runnable {
   private final Terminal terminal;
@@ -19,7 +20,7 @@ final class GetAccess implements Runnable {
       names = "--command",
       paramLabel = "PROGRAM",
       defaultValue = "clusterctl",
-      description = "How kubectl starts clusterctl. Default: clusterctl.")
+      description = "Command that kubectl runs to start clusterctl. Default: clusterctl.")
   private String program;
 
   GetAccess(Terminal terminal) {

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "account",
     description =
-        "Prints a kubeconfig of the management API for a program, with a token that ends.",
+        "Prints a kubeconfig for the management API, with an expiring ServiceAccount token.",
     footer = {"", "Example:", "  clusterctl get account ci -n team-a --role edit > ci.kubeconfig"})
 final class GetAccount implements Runnable {
   private final Terminal terminal;
@@ -35,7 +35,7 @@ final class GetAccount implements Runnable {
       names = "--role",
       paramLabel = "ROLE",
       description =
-          "view, edit, admin, or a Role of the namespace. Creates the account and its RoleBinding if they are missing.")
+          "Role to grant: view, edit, admin, or a Role in the namespace. Creates the ServiceAccount and its RoleBinding if they are missing.")
   private String role;
 
   @Option(
@@ -43,14 +43,14 @@ final class GetAccount implements Runnable {
       paramLabel = "TIME",
       defaultValue = "1h",
       converter = Seconds.class,
-      description = "How long the token lasts, from 10m to 366d. Default: 1h.")
+      description = "Lifetime of the token, from 10m to 366d. Default: 1h.")
   private int seconds;
 
   @Option(
       names = "--server",
       paramLabel = "URL",
       description =
-          "Address at which the program reaches the API. Default: that of your kubeconfig.")
+          "URL at which the client reaches the management API. Default: the server in your kubeconfig.")
   private URI server;
 
   @Option(
@@ -58,7 +58,7 @@ final class GetAccount implements Runnable {
       paramLabel = "FORMAT",
       defaultValue = "kubeconfig",
       description =
-          "kubeconfig, or the Secret that flux or argocd connects with. Default: kubeconfig.")
+          "Output format: kubeconfig, or flux or argocd for that tool's connection Secret. Default: kubeconfig.")
   private String output;
 
   GetAccount(Terminal terminal) {

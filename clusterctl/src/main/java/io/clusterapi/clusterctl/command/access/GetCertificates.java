@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 /** {@code get certificates}. */
 @Command(
     name = "certificates",
-    description = "Lists the clusters' certificates, the earliest end first.")
+    description = "Lists the clusters' certificates, starting with the first to expire.")
 final class GetCertificates implements Runnable {
   private final Terminal terminal;
 
@@ -29,7 +29,7 @@ final class GetCertificates implements Runnable {
 
   @Option(
       names = {"-A", "--all-namespaces"},
-      description = "Lists those of all namespaces.")
+      description = "Lists the certificates in all namespaces.")
   private boolean everywhere;
 
   @Option(
@@ -37,7 +37,7 @@ final class GetCertificates implements Runnable {
       paramLabel = "DURATION",
       converter = Within.class,
       description =
-          "Lists only those that end within this time, such as 30d, and fails if there is one. A bare number counts days.")
+          "Lists only certificates that expire within this time, such as 30d, and fails if there are any. A number without a unit means days.")
   private Horizon within;
 
   private record Horizon(Duration length, String words) {}

@@ -29,7 +29,8 @@ import picocli.CommandLine.Option;
 /** {@code get safety}. */
 @Command(
     name = "safety",
-    description = "Tells whether the clusters are safe, the worst first.",
+    description =
+        "Reports how well each cluster is protected against data loss and outages, starting with the least safe.",
     footer = {
       "",
       "Exit codes: 0 safe or only warnings, 3 unknown, 4 unsafe,",
@@ -54,14 +55,16 @@ final class GetSafety implements Callable<Integer> {
       names = "--max-snapshot-age",
       paramLabel = "DURATION",
       converter = Span.class,
-      description = "A cluster without a newer readable snapshot is unsafe. Default: 25h.")
+      description =
+          "Reports a cluster as unsafe unless it has a readable snapshot that is newer than this. Default: 25h.")
   private Duration snapshotAge = SafetyLimits.DEFAULT.snapshotAge();
 
   @Option(
       names = "--min-certificate-life",
       paramLabel = "DURATION",
       converter = Span.class,
-      description = "A cluster with a certificate that ends sooner is unsafe. Default: 168h.")
+      description =
+          "Reports a cluster as unsafe if one of its certificates expires within this time. Default: 168h.")
   private Duration certificateLife = SafetyLimits.DEFAULT.certificateLife();
 
   @Option(
@@ -69,7 +72,7 @@ final class GetSafety implements Callable<Integer> {
       paramLabel = "DURATION",
       converter = Span.class,
       description =
-          "A management plane without a newer scheduled backup is unsafe. Default: its backup does not affect the exit code.")
+          "Reports the management plane as unsafe unless it has a scheduled backup that is newer than this. Default: backups do not affect the exit code.")
   private Duration backupAge;
 
   @Option(names = "--strict", description = "Fails on warnings too.")
@@ -77,7 +80,7 @@ final class GetSafety implements Callable<Integer> {
 
   @Option(
       names = "--all",
-      description = "Prints the findings of every cluster, not of the worst 20.")
+      description = "Prints the findings for all clusters, instead of only the 20 least safe.")
   private boolean all;
 
   /** Reads a duration as the API does. */

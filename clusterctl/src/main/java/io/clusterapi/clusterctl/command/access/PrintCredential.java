@@ -7,7 +7,8 @@ import picocli.CommandLine.Mixin;
 /** {@code credential}. */
 @Command(
     name = "credential",
-    description = "Prints a credential for kubectl, which runs this command by itself.",
+    description =
+        "Prints a credential for kubectl, which runs this command as a credential plugin.",
     footer = {"", "clusterctl get access prints the kubeconfig that uses it."})
 public final class PrintCredential implements Runnable {
   private final Terminal terminal;

@@ -13,7 +13,7 @@ import picocli.CommandLine.Spec;
 /** {@code rotate}. */
 @Command(
     name = "rotate",
-    description = "Replaces the keys of a cluster or of an installation.",
+    description = "Rotates the credentials of a cluster or of the management plane.",
     subcommands = RotateCluster.class,
     synopsisSubcommandLabel = "COMMAND")
 public final class Rotate implements Runnable {
@@ -33,8 +33,8 @@ public final class Rotate implements Runnable {
   @Command(
       name = "installation",
       description =
-          "Replaces the services' token, their TLS authority, and the key of stored Secrets.",
-      footer = {"", "Run the three phases in turn. Each takes a few minutes to reach all Pods."})
+          "Rotates the management plane's internal token, internal CA and Secret encryption key.",
+      footer = {"", "Run the three phases in order. Each takes a few minutes to reach all Pods."})
   void installation(
       @Mixin PlaneOptions plane,
       @Option(
@@ -47,7 +47,7 @@ public final class Rotate implements Runnable {
               names = "--to",
               required = true,
               paramLabel = "PHASE",
-              description = "trust, switch or retire.")
+              description = "Phase to run: trust, switch or retire.")
           InstallationKeys.Phase phase) {
     new Installation(
             plane.connect(terminal), namespace, terminal.clock().instant(), terminal.out()::println)

@@ -26,10 +26,11 @@ import picocli.CommandLine.Option;
 /** {@code rotate cluster}. */
 @Command(
     name = "cluster",
-    description = "Replaces a cluster's authorities and its service-account key, without downtime.",
+    description =
+        "Rotates a cluster's certificate authorities (CAs) and ServiceAccount signing key, without downtime.",
     footer = {
       "",
-      "Each phase replaces the Machines. Run the command again with --to retire to drop the old keys."
+      "Each phase replaces the Machines. To remove the old keys, run the command again with --to retire."
     })
 final class RotateCluster implements Runnable {
   private static final String KIND = "CredentialRotation";
@@ -42,31 +43,32 @@ final class RotateCluster implements Runnable {
       names = "--to",
       paramLabel = "PHASE",
       description =
-          "The last phase to run: trust, switch or retire. undo goes back. Default: switch.")
+          "Last phase to run: trust, switch or retire. Use undo to roll back. Default: switch.")
   private Goal goal;
 
   @Option(
       names = "--targets",
       paramLabel = "NAME",
       split = ",",
-      description = "ClusterCA, EtcdCA, FrontProxyCA, ServiceAccountKey. Default: all.")
+      description =
+          "Credentials to rotate: ClusterCA, EtcdCA, FrontProxyCA or ServiceAccountKey. Default: all.")
   private List<String> targets;
 
   @Option(
       names = "--replacement",
       paramLabel = "TARGET=SECRET",
-      description = "A Secret with new credentials that you supply.")
+      description = "Secret that contains your own new credentials for a target.")
   private Map<String, String> replacements = new TreeMap<>();
 
   @Option(
       names = "--ignore-token-secrets",
       description =
-          "Retires the service-account key even if token Secrets still have its signature.")
+          "Retires the old ServiceAccount signing key even if Secrets still contain tokens that it signed.")
   private boolean ignoreTokenSecrets;
 
   @Option(
       names = "--again",
-      description = "Rotates once more, although the command repeats the end of the last rotation.")
+      description = "Starts a new rotation, even if the same command completed the previous one.")
   private boolean again;
 
   private enum Goal {

@@ -73,7 +73,7 @@ public final class DeleteCluster implements Runnable {
       description = "Requests the deletion after a grace period, such as 24h, and does not wait.")
   private String after;
 
-  @Option(names = "--cancel", description = "Calls off the requested deletions of the cluster.")
+  @Option(names = "--cancel", description = "Cancels the cluster's scheduled deletions.")
   private boolean cancel;
 
   DeleteCluster(Terminal terminal) {

@@ -23,11 +23,11 @@ import picocli.CommandLine.Parameters;
 /** {@code convert}: works without a management API. */
 @Command(
     name = "convert",
-    description = "Prints a manifest with its v1beta1 objects as v1beta2.",
+    description = "Converts the v1beta1 objects in a manifest to v1beta2.",
     footer = {
       "",
-      "Comments are lost. A ClusterClass keeps its patches, and the versions in which",
-      "it reads its templates.",
+      "Comments are not preserved. The patches of a ClusterClass and the API versions",
+      "of its template references are not converted.",
       "",
       "Example:",
       "  clusterctl convert old.yaml --all-groups --output new.yaml"
@@ -41,7 +41,7 @@ public final class Convert implements Runnable {
   @Parameters(
       paramLabel = "FILE",
       defaultValue = "-",
-      description = "The manifest. Default: -, standard input.")
+      description = "Manifest to convert. Default: - (standard input).")
   private String source;
 
   @Option(
@@ -54,7 +54,7 @@ public final class Convert implements Runnable {
       names = "--to-version",
       paramLabel = "VERSION",
       defaultValue = Groups.V1BETA2,
-      description = "The only one is v1beta2.")
+      description = "Target API version. Only v1beta2 is supported.")
   private String version;
 
   @Option(

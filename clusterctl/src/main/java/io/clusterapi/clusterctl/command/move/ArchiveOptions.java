@@ -22,7 +22,10 @@ final class ArchiveOptions {
   @Option(
       names = "--passphrase-file",
       paramLabel = "FILE",
-      description = "Holds the backup's passphrase. Default: the variable " + PASSPHRASE + ".")
+      description =
+          "File that contains the backup's passphrase. Default: the environment variable "
+              + PASSPHRASE
+              + ".")
   private String passphraseFile;
 
   private Duration stepTimeout = Duration.ofSeconds(300);

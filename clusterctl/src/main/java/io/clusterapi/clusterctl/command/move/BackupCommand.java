@@ -14,8 +14,8 @@ import picocli.CommandLine.Parameters;
     name = "backup",
     sortOptions = false,
     description = {
-      "Writes the whole management plane to an encrypted file.",
-      "The file holds all objects and Secrets of one moment. The plane goes on working. Changes nothing."
+      "Backs up the whole management plane to an encrypted file.",
+      "The backup is a consistent copy of all objects and Secrets. The management plane keeps running, and is not changed."
     })
 public final class BackupCommand implements Runnable {
   private final Terminal terminal;

@@ -28,8 +28,8 @@ import picocli.CommandLine.Spec;
     name = "move",
     sortOptions = false,
     description = {
-      "Hands the clusters of a namespace to another management plane.",
-      "Removes all objects of the namespace from the source, and stores them in the target with their UIDs. Changes nothing in the clouds. If it is interrupted, run it again, or add --abort."
+      "Moves the clusters in a namespace to another management plane.",
+      "Removes all objects in the namespace from the source, and stores them in the target with the same UIDs. No cloud resources change. If the command is interrupted, run it again to resume, or add --abort to roll back."
     })
 public final class MoveCommand implements Runnable {
 
@@ -49,57 +49,63 @@ public final class MoveCommand implements Runnable {
       description = "Moves only this cluster. May be repeated.")
   private List<String> clusters = new ArrayList<>();
 
-  @Option(names = "--to-kubeconfig", paramLabel = "FILE", description = "Kubeconfig of the target.")
+  @Option(
+      names = "--to-kubeconfig",
+      paramLabel = "FILE",
+      description = "Kubeconfig of the target management plane.")
   private Path toKubeconfig;
 
   @Option(
       names = "--to-kubeconfig-context",
       paramLabel = "NAME",
-      description = "Its context. Default: its current one.")
+      description = "Context to use in the target's kubeconfig. Default: the current context.")
   private String toContext;
 
   @Option(
       names = "--to-directory",
       paramLabel = "DIR",
-      description = "Writes an encrypted backup. The source keeps the clusters.")
+      description =
+          "Writes an encrypted backup to this directory. The source keeps managing the clusters.")
   private Path toDirectory;
 
   @Option(
       names = "--remove-from-source",
-      description = "With --to-directory: the source gives the clusters up.")
+      description = "With --to-directory, also removes the clusters from the source.")
   private boolean remove;
 
   @Option(
       names = "--from-directory",
       paramLabel = "DIR",
       description =
-          "Gives all clusters of a backup to the target. Their source must not manage them any more.")
+          "Imports all clusters from the backup in this directory into the target. Their source must no longer manage them.")
   private Path fromDirectory;
 
   @Option(
       names = "--from-upstream",
       paramLabel = "PATH",
       description =
-          "Takes clusters over from upstream's Cluster API: its kubeconfig, or a folder that its move --to-directory wrote.")
+          "Migrates clusters from upstream Cluster API. PATH is its management cluster's kubeconfig, or a directory written by upstream's move --to-directory.")
   private Path fromUpstream;
 
   @Option(
       names = "--to-upstream",
       paramLabel = "PATH",
       description =
-          "Hands clusters to upstream: its kubeconfig, or an empty folder for its move --from-directory.")
+          "Migrates clusters to upstream Cluster API. PATH is its management cluster's kubeconfig, or an empty directory for upstream's move --from-directory.")
   private Path toUpstream;
 
   @Option(
       names = "--upstream-context",
       paramLabel = "NAME",
-      description = "Context of upstream's kubeconfig. Default: its current one.")
+      description = "Context to use in upstream's kubeconfig. Default: the current context.")
   private String upstreamContext;
 
   @Option(names = "--dry-run", description = "Checks and prints the plan, and changes nothing.")
   private boolean dryRun;
 
-  @Option(names = "--abort", description = "Gives the clusters of an interrupted move back.")
+  @Option(
+      names = "--abort",
+      description = "Rolls back an interrupted move, and returns the clusters to the source.")
   private boolean abort;
 
   @Mixin private ArchiveOptions archive;

@@ -28,31 +28,34 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     description = {
       "Restores a backup onto an empty management plane.",
-      "The old plane must be stopped for good. It adopts hosts that are younger than the backup. Clusters that still differ from the clouds stay held, and the exit code is then 3. If it is interrupted, run it again. For a cluster's etcd, see clusterctl snapshot."
+      "Stop the old management plane permanently first. The restore adopts instances that were created after the backup. Clusters that still differ from their cloud resources are held (not reconciled), and the command then exits with 3. If it is interrupted, run it again. To restore a workload cluster's etcd, see clusterctl snapshot."
     })
 public final class RestoreCommand implements Callable<Integer> {
   private final Terminal terminal;
 
   @Spec private CommandSpec spec;
 
-  @Parameters(arity = "0..1", paramLabel = "FILE", description = "A file of clusterctl backup.")
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "FILE",
+      description = "A backup file written by clusterctl backup.")
   private Path file;
 
   @Option(names = "--verify", description = "Only checks the file. Needs no management plane.")
   private boolean verify;
 
-  @Option(names = "--status", description = "Shows the held clusters.")
+  @Option(names = "--status", description = "Lists the clusters that are held after a restore.")
   private boolean status;
 
   @Option(
       names = "--release",
       paramLabel = "NAME",
-      description = "Lets the services work on a held cluster. May be repeated.")
+      description = "Resumes reconciliation of a held cluster. May be repeated.")
   private List<String> released = new ArrayList<>();
 
   @Option(
       names = "--force",
-      description = "With --release: does not compare with the clouds again.")
+      description = "With --release, skips comparing the cluster with its cloud resources again.")
   private boolean force;
 
   @Mixin private PlaneOptions management;

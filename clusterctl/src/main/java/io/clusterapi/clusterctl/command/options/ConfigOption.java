@@ -11,7 +11,7 @@ public final class ConfigOption {
       names = "--config",
       paramLabel = "FILE",
       description =
-          "Upstream's clusterctl.yaml, with providers, images and variables. Default: in ~/.config/cluster-api or ~/.cluster-api.")
+          "Configuration file in upstream's format, with providers, images and variables. Default: clusterctl.yaml in ~/.config/cluster-api or ~/.cluster-api.")
   private Path file;
 
   public ClusterctlConfig read(Terminal terminal) {

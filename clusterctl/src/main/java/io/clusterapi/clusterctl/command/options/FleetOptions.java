@@ -21,14 +21,14 @@ public final class FleetOptions {
 
   @Option(
       names = {"-A", "--all-namespaces"},
-      description = "Looks at all namespaces.")
+      description = "Includes all namespaces.")
   private boolean allNamespaces;
 
   @Option(
       names = {"-o", "--output"},
       paramLabel = "json|yaml",
       defaultValue = "text",
-      description = "Prints all of it as data.")
+      description = "Prints the full result as JSON or YAML.")
   public Format format;
 
   /** Empty for all. */

@@ -11,7 +11,7 @@ public final class Management extends PlaneOptions {
   @Option(
       names = {"-n", "--namespace"},
       paramLabel = "NAME",
-      description = "Namespace of the cluster. Default: that of the context.")
+      description = "Namespace of the cluster. Default: the context's namespace.")
   private String namespace;
 
   public String namespaceOffline() {

@@ -20,7 +20,7 @@ public class PlaneOptions {
   @Option(
       names = "--kubeconfig-context",
       paramLabel = "NAME",
-      description = "Context of the kubeconfig. Default: its current one.")
+      description = "Kubeconfig context to use. Default: the current context.")
   private String context;
 
   public ApiClient connect(Terminal terminal) {

@@ -29,9 +29,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "check",
     description = {
-      "Looks for what would break or stop the upgrade of a cluster.",
-      "Checks removed APIs, disruption budgets, version skew, etcd, its snapshot, images and quota. Changes nothing in the cluster.",
-      "Exit codes: 0 nothing stands in the way, 1 something failed, 3 something is unknown."
+      "Checks for problems that would break or block a cluster upgrade.",
+      "Checks removed APIs, PodDisruptionBudgets, version skew, etcd and its snapshot, images and quotas. Changes nothing in the cluster.",
+      "Exit codes: 0 nothing blocks the upgrade, 1 a check failed, 3 a result is unknown."
     },
     footer = {"", "Example:", "  clusterctl upgrade check demo --to v1.35.3"})
 public final class CheckUpgrade implements Callable<Integer> {
@@ -46,26 +46,27 @@ public final class CheckUpgrade implements Callable<Integer> {
   @Option(
       names = "--to",
       paramLabel = "VERSION",
-      description = "Default: the declared versions, as for a held cluster.")
+      description =
+          "Kubernetes version to check. Default: the versions in the spec, such as those of an upgrade that awaits approval.")
   private String to;
 
   @Option(
       names = "--via",
       split = ",",
       paramLabel = "VERSION",
-      description = "As for upgrade cluster.")
+      description = "See the same option of upgrade cluster.")
   private List<String> via = new ArrayList<>();
 
   @Option(
       names = "--image",
       paramLabel = "[GROUP:]VERSION=IMAGE",
-      description = "As for upgrade cluster.")
+      description = "See the same option of upgrade cluster.")
   private Map<String, String> images = new LinkedHashMap<>();
 
   @Option(
       names = {"-o", "--output"},
       paramLabel = "json|yaml",
-      description = "Prints the findings as data.")
+      description = "Prints the findings as JSON or YAML.")
   private Check.Format output;
 
   CheckUpgrade(Terminal terminal) {

@@ -23,7 +23,8 @@ import picocli.CommandLine.Option;
 /** {@code rollout plan}: reads, and asks the API only for dry runs. */
 @Command(
     name = "plan",
-    description = "Shows which clusters change, in what order, and when at the earliest.",
+    description =
+        "Shows which clusters a rollout will change, in what order, and their earliest start times.",
     footer = {
       "",
       "Examples:",
@@ -46,10 +47,10 @@ final class PlanRollout implements Callable<Integer> {
       names = "--each",
       paramLabel = "DURATION",
       defaultValue = "0s",
-      description = "How long one cluster takes, such as 20m. Default: no time.")
+      description = "Estimated duration of one cluster's rollout, such as 20m. Default: zero.")
   private String each;
 
-  @Option(names = "--all", description = "Lists every cluster of a long stage.")
+  @Option(names = "--all", description = "Lists all clusters, even in large stages.")
   private boolean all;
 
   PlanRollout(Terminal terminal) {

@@ -53,22 +53,26 @@ final class PlanTopology implements Callable<Integer> {
       names = {"-f", "--file"},
       required = true,
       paramLabel = "FILE",
-      description = "Clusters, ClusterClasses and templates; - reads standard input.")
+      description =
+          "Manifests with Clusters, ClusterClasses and templates; - reads standard input.")
   private List<String> files;
 
   @Option(
       names = {"-c", "--cluster"},
       paramLabel = "NAME",
-      description = "Plans only this cluster. Default: all that the files concern.")
+      description = "Plans only this cluster. Default: all clusters that the files affect.")
   private String only;
 
   @Option(
       names = {"-o", "--output-directory"},
       paramLabel = "FOLDER",
-      description = "A new folder for the changed objects, in before/ and after/.")
+      description =
+          "New directory to which the changed objects are written, in before/ and after/.")
   private Path output;
 
-  @Option(names = "--offline", description = "Plans the files alone, without a management API.")
+  @Option(
+      names = "--offline",
+      description = "Uses only the files, without connecting to the management API.")
   private boolean offline;
 
   PlanTopology(Terminal terminal) {

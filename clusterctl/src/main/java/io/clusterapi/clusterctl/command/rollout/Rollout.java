@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
  */
 @Command(
     name = "rollout",
-    description = "Replaces machines, or holds their replacement.",
+    description = "Manages the rollouts of Machines, and staged rollouts across clusters.",
     subcommands = {RolloutStatus.class, PlanRollout.class},
     synopsisSubcommandLabel = "COMMAND")
 public final class Rollout implements Runnable {
@@ -54,12 +54,14 @@ public final class Rollout implements Runnable {
     spec.commandLine().usage(spec.commandLine().getOut());
   }
 
-  @Command(name = "restart", description = "Replaces all machines, one after the other.")
+  @Command(
+      name = "restart",
+      description = "Starts a rolling replacement of all of the object's Machines.")
   void restart(
       @Mixin Management management,
       @Parameters(
               paramLabel = "KIND/NAME",
-              description = "For example md/demo-md-0 or kcp/demo-control-plane.")
+              description = "Object to restart, such as md/demo-md-0 or kcp/demo-control-plane.")
           String resource) {
     Target target = target(management, resource);
     target.requireNotPaused();
@@ -102,12 +104,13 @@ public final class Rollout implements Runnable {
     }
   }
 
-  @Command(name = "pause", description = "Stops the replacement of machines.")
+  @Command(name = "pause", description = "Pauses the replacement of Machines.")
   void pause(
       @Mixin Management management,
       @Parameters(
               paramLabel = "KIND/NAME",
-              description = "For example md/demo-md-0, kcp/demo-control-plane or policy/fleet.")
+              description =
+                  "The object, such as md/demo-md-0, kcp/demo-control-plane or policy/fleet.")
           String resource) {
     if (setPausedIfPolicy(management, resource, true)) {
       return;
@@ -120,12 +123,13 @@ public final class Rollout implements Runnable {
     terminal.out().println(target.label() + " is paused.");
   }
 
-  @Command(name = "resume", description = "Goes on with the replacement of machines.")
+  @Command(name = "resume", description = "Resumes the replacement of Machines.")
   void resume(
       @Mixin Management management,
       @Parameters(
               paramLabel = "KIND/NAME",
-              description = "For example md/demo-md-0, kcp/demo-control-plane or policy/fleet.")
+              description =
+                  "The object, such as md/demo-md-0, kcp/demo-control-plane or policy/fleet.")
           String resource) {
     if (setPausedIfPolicy(management, resource, false)) {
       return;
@@ -144,7 +148,9 @@ public final class Rollout implements Runnable {
     return policy.isPresent();
   }
 
-  @Command(name = "approve", description = "Lets a stage take the changes that wait in it.")
+  @Command(
+      name = "approve",
+      description = "Approves the pending changes in a stage of a RolloutPolicy.")
   void approve(
       @Mixin Management management,
       @Parameters(paramLabel = "POLICY", description = "Name of the RolloutPolicy.") String policy,
@@ -153,7 +159,8 @@ public final class Rollout implements Runnable {
               names = "--change",
               paramLabel = "ID",
               defaultValue = "",
-              description = "Fails if the changes are no longer those that rollout status showed.")
+              description =
+                  "Change ID from rollout status. The command fails if the pending changes no longer match it.")
           String change) {
     terminal
         .out()
@@ -162,11 +169,14 @@ public final class Rollout implements Runnable {
                 .approve(Steering.findPolicyName(policy).orElse(policy), stage, change));
   }
 
-  @Command(name = "skip", description = "Lets the rollout go on without a cluster.")
+  @Command(
+      name = "skip",
+      description = "Skips a cluster, so that the rollout continues without it.")
   void skip(
       @Mixin Management management,
       @Parameters(paramLabel = "CLUSTER", description = "Name of the cluster.") String name,
-      @Option(names = "--always", description = "Also skips its later changes.") boolean always,
+      @Option(names = "--always", description = "Also skips the cluster's future changes.")
+          boolean always,
       @Option(names = "--undo", description = "Includes the cluster again.") boolean undo) {
     if (always && undo) {
       throw new Failure("--always and --undo contradict each other.", "Omit one of them.");
@@ -176,7 +186,7 @@ public final class Rollout implements Runnable {
     terminal.out().println(undo ? steering.include(cluster) : steering.skip(cluster, always));
   }
 
-  @Command(name = "windows", description = "Lists the maintenance windows and freezes.")
+  @Command(name = "windows", description = "Lists the maintenance windows and change freezes.")
   void windows(@Mixin FleetOptions options) {
     ApiClient api = options.management.connect(terminal);
     WindowList list =
@@ -187,7 +197,9 @@ public final class Rollout implements Runnable {
     options.render(list, list.lines()).forEach(terminal.out()::println);
   }
 
-  @Command(name = "release", description = "Lets a cluster take an urgent change out of turn.")
+  @Command(
+      name = "release",
+      description = "Allows a cluster to roll out an urgent change without waiting for its turn.")
   void release(
       @Mixin Management management,
       @Parameters(paramLabel = "CLUSTER", description = "Name of the cluster.") String name,
@@ -196,7 +208,7 @@ public final class Rollout implements Runnable {
               paramLabel = "ID",
               defaultValue = "",
               description =
-                  "The change, as rollout status shows it. An edit that waits behind a rotation needs it.")
+                  "Change ID from rollout status. Required for an edit that is queued behind a credential rotation.")
           String change) {
     Steering steering = steering(management);
     terminal.out().println(steering.release(standing(steering, name), change));

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 /** {@code rollout status}. */
 @Command(
     name = "status",
-    description = "Shows the stages, and what each held cluster waits for.",
+    description = "Shows the stages of each rollout, and what each held cluster is waiting for.",
     footer = {
       "",
       "Exit codes: 0 complete, 3 in progress, 4 stopped by a failure,",
@@ -49,7 +49,8 @@ final class RolloutStatus implements Callable<Integer> {
       arity = "0..1",
       defaultValue = "",
       paramLabel = "POLICY",
-      description = "Name of a RolloutPolicy. Default: all, and the clusters without one.")
+      description =
+          "Name of a RolloutPolicy. Default: all policies, and the clusters that have none.")
   private String policy;
 
   @Option(names = "--all", description = "Lists every cluster that is not up to date.")
@@ -61,14 +62,17 @@ final class RolloutStatus implements Callable<Integer> {
           "Follows the rollout until it is complete or stopped. With -o json, prints one line for each change.")
   private boolean watch;
 
-  @Option(names = "--keep-going", description = "Watches through a stop, as after a revert.")
+  @Option(
+      names = "--keep-going",
+      description =
+          "Keeps watching when a failure has stopped the rollout, for example after you revert the change.")
   private boolean keepGoing;
 
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
       converter = Seconds.class,
-      description = "Ends the watch after this time. Default: never.")
+      description = "Stops watching after this time. Default: no timeout.")
   private Integer timeout;
 
   RolloutStatus(Terminal terminal) {

@@ -7,7 +7,7 @@ import picocli.CommandLine.Spec;
 /** {@code topology}: commands for Clusters of a ClusterClass. */
 @Command(
     name = "topology",
-    description = "Works with clusters of a ClusterClass.",
+    description = "Previews changes to clusters that use a ClusterClass.",
     subcommands = PlanTopology.class,
     synopsisSubcommandLabel = "COMMAND")
 public final class Topology implements Runnable {

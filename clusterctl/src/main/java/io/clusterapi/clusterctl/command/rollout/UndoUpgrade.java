@@ -31,8 +31,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "undo",
     description = {
-      "Takes a cluster back to its version and its snapshot from before an upgrade. Newer data is lost.",
-      "It sets the older version in the topology, or in the control plane and each newer group of workers, and restores the snapshot. After an interruption the same command goes on."
+      "Rolls a cluster back to the Kubernetes version and etcd snapshot from before an upgrade. Data written after the snapshot is lost.",
+      "Sets the older version in the topology, or in the control plane and each upgraded worker group, and restores the snapshot. If the command is interrupted, run it again to resume."
     })
 public final class UndoUpgrade implements Runnable {
   private static final String RESTORE = "EtcdRestore";
@@ -47,20 +47,21 @@ public final class UndoUpgrade implements Runnable {
   @Option(
       names = "--snapshot",
       paramLabel = "NAME",
-      description = "The EtcdSnapshot. Default: the newest verified one of an older version.")
+      description =
+          "EtcdSnapshot to restore. Default: the newest verified snapshot of an older version.")
   private String snapshotName;
 
   @Option(
       names = "--image",
       paramLabel = "[GROUP:]VERSION=IMAGE",
-      description = "Machine image of the older version, as for upgrade cluster.")
+      description = "Machine image for the older version. See the same option of upgrade cluster.")
   private Map<String, String> images = new LinkedHashMap<>();
 
   @Option(
       names = "--waive",
       paramLabel = "CHECK",
       split = ",",
-      description = "Leaves out a check of the restore, as for snapshot restore.")
+      description = "Skips one of the restore's checks. See the same option of snapshot restore.")
   private List<String> waived = new ArrayList<>();
 
   @Option(names = "--dry-run", description = "Prints the plan and changes nothing.")
@@ -68,7 +69,7 @@ public final class UndoUpgrade implements Runnable {
 
   @Option(
       names = {"-y", "--yes"},
-      description = "Does not ask. Scripts need it.")
+      description = "Skips the confirmation prompt. Required in scripts.")
   private boolean yes;
 
   @Option(

@@ -27,8 +27,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "cluster",
     description = {
-      "Upgrades Kubernetes in a cluster, and so replaces its Machines.",
-      "Prints the plan and the findings of upgrade check first. Then it upgrades control plane, add-ons and workers, one minor version at a time. It changes the version of the topology, or of the control plane and each MachineDeployment and MachinePool, and copies machine templates that name an image. After an interruption the same command goes on."
+      "Upgrades a cluster's Kubernetes version, which replaces its Machines.",
+      "First prints the plan and the findings of upgrade check. Then upgrades the control plane, add-ons and workers, one minor version at a time. Sets the version in the topology, or in the control plane and each MachineDeployment and MachinePool, and copies the machine templates that specify an image. If the command is interrupted, run it again to resume."
     },
     footer = {
       "",
@@ -47,7 +47,7 @@ public final class UpgradeCluster implements Runnable {
       names = "--to",
       required = true,
       paramLabel = "VERSION",
-      description = "For example v1.35.3.")
+      description = "Target Kubernetes version, such as v1.35.3.")
   private String to;
 
   @Option(
@@ -55,14 +55,14 @@ public final class UpgradeCluster implements Runnable {
       split = ",",
       paramLabel = "VERSION",
       description =
-          "Releases of the minor versions on the way. Default: the newest that the ClusterClass lists, else the first.")
+          "Patch releases to use for the intermediate minor versions. Default: the newest release that the ClusterClass lists, or the minor version's first release.")
   private List<String> via = new ArrayList<>();
 
   @Option(
       names = "--image",
       paramLabel = "[GROUP:]VERSION=IMAGE",
       description =
-          "Machine image of a version, for templates that name one. GROUP is the name of a control plane, MachineDeployment or MachinePool. Default: the present name with the new version in it.")
+          "Machine image for a version, if the templates specify an image. GROUP is the name of a control plane, MachineDeployment or MachinePool. Default: the current image name with its version replaced.")
   private Map<String, String> images = new LinkedHashMap<>();
 
   @Option(names = "--dry-run", description = "Prints the plan and changes nothing.")
@@ -70,7 +70,7 @@ public final class UpgradeCluster implements Runnable {
 
   @Option(
       names = {"-y", "--yes"},
-      description = "Does not ask on a terminal.")
+      description = "Skips the confirmation prompt on a terminal.")
   private boolean yes;
 
   @Option(

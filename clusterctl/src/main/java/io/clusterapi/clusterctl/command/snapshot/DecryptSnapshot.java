@@ -18,25 +18,26 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "decrypt",
     description =
-        "Decrypts a file of a store, offline: a snapshot for etcdutl, or its manifest with the cluster's keys.")
+        "Decrypts a file from a SnapshotStore offline. The file is either a snapshot for etcdutl, or its manifest, which contains the cluster's certificates and keys.")
 final class DecryptSnapshot implements Runnable {
   private final Terminal terminal;
 
-  @Parameters(index = "0", paramLabel = "FILE", description = "The stored file.")
+  @Parameters(index = "0", paramLabel = "FILE", description = "The encrypted file.")
   private Path file;
 
   @Option(
       names = "--keys",
       required = true,
       paramLabel = "FILE",
-      description = "The store's encryption keys, one on a line; - for standard input.")
+      description =
+          "File with the SnapshotStore's encryption keys, one per line; - reads standard input.")
   private String keys;
 
   @Option(
       names = {"-o", "--output"},
       required = true,
       paramLabel = "FILE",
-      description = "The new file. Only you may read it.")
+      description = "File to create, readable only by you.")
   private Path output;
 
   DecryptSnapshot(Terminal terminal) {

@@ -11,18 +11,21 @@ final class RestoreConsent {
   @Option(
       names = "--original-uid",
       paramLabel = "UID",
-      description = "Brings back the lost Cluster with this UID, with its data and its keys.")
+      description =
+          "Recovers the lost Cluster that had this UID, including its data, certificates and keys.")
   private String originalUid;
 
   @Option(
       names = "--original-endpoint",
       paramLabel = "HOST:PORT",
-      description = "The lost Cluster's API, which must be silent. Default: as in its snapshot.")
+      description =
+          "API server endpoint of the lost Cluster, which must no longer respond. Default: the endpoint recorded in the snapshot.")
   private String originalEndpoint;
 
   @Option(
       names = "--allow-retired-keys",
-      description = "Lets a lost Secret come back with a key that a rotation has retired.")
+      description =
+          "Allows restoring a lost Secret even if a credential rotation has retired its key.")
   private boolean allowRetiredKeys;
 
   /** Whether the snapshot is of the Cluster whose data the user asks for. */

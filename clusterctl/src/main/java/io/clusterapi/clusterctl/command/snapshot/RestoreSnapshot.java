@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "restore",
     description =
-        "Replaces a cluster's control plane with one that starts from a snapshot. Newer data is lost.")
+        "Replaces a cluster's control plane with one that starts from an etcd snapshot. Data written after the snapshot is lost.")
 final class RestoreSnapshot implements Runnable {
   private static final String KIND = "EtcdRestore";
   private static final String BOOTS_DECLARED =
@@ -51,7 +51,8 @@ final class RestoreSnapshot implements Runnable {
   @Option(
       names = "--snapshot",
       paramLabel = "NAME",
-      description = "The EtcdSnapshot. Default: the newest verified one that no restore took.")
+      description =
+          "EtcdSnapshot to restore. Default: the newest verified snapshot, excluding those taken automatically before a restore.")
   private String snapshotName;
 
   @Option(
@@ -61,25 +62,26 @@ final class RestoreSnapshot implements Runnable {
 
   @Option(
       names = "--again",
-      description = "Restores once more, although the command repeats the last restore.")
+      description = "Starts a new restore, even if it is identical to the previous one.")
   private boolean again;
 
   @Option(
       names = "--declared-spec",
       description =
-          "Boots the control plane's declared spec, also in a running restore. Default: the spec that last gave a working Machine.")
+          "Creates the new Machine from the control plane's current spec, even if the restore is already running. Default: the last spec that produced a working Machine.")
   private boolean declaredSpec;
 
   @Option(
       names = "--waive",
       paramLabel = "CHECK",
       split = ",",
-      description = "Leaves out a check: cloud, or etcdutl if the new host has that program.")
+      description =
+          "Skips a check: cloud, or etcdutl if that program is installed on the new instance.")
   private List<String> waived = new ArrayList<>();
 
   @Option(
       names = {"-y", "--yes"},
-      description = "Does not ask. Scripts need it.")
+      description = "Skips the confirmation prompt. Required in scripts.")
   private boolean yes;
 
   RestoreSnapshot(Terminal terminal) {

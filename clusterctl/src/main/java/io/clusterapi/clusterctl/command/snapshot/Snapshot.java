@@ -34,7 +34,9 @@ public final class Snapshot implements Runnable {
     spec.commandLine().usage(terminal.out());
   }
 
-  @Command(name = "list", description = "Lists snapshots, also those of deleted clusters.")
+  @Command(
+      name = "list",
+      description = "Lists etcd snapshots, including those of deleted clusters.")
   void list(
       @Mixin Management management,
       @Parameters(
@@ -50,12 +52,12 @@ public final class Snapshot implements Runnable {
         found -> SnapshotTables.snapshots(found, terminal.clock().instant()));
   }
 
-  @Command(name = "stores", description = "Lists the stores for snapshots.")
+  @Command(name = "stores", description = "Lists the SnapshotStores.")
   void stores(@Mixin Management management) {
     print(management, "SnapshotStore", "", SnapshotTables::stores);
   }
 
-  @Command(name = "schedules", description = "Lists the schedules of snapshots.")
+  @Command(name = "schedules", description = "Lists the snapshot schedules.")
   void schedules(@Mixin Management management) {
     print(management, "EtcdSnapshotSchedule", "", SnapshotTables::schedules);
   }

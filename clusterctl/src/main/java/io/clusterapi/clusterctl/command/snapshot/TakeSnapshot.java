@@ -13,7 +13,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code snapshot take}. */
-@Command(name = "take", description = "Takes a snapshot, and waits until its file is verified.")
+@Command(
+    name = "take",
+    description = "Takes an etcd snapshot, and waits until its file is verified.")
 final class TakeSnapshot implements Runnable {
   private final Terminal terminal;
 
@@ -22,7 +24,8 @@ final class TakeSnapshot implements Runnable {
   @Option(
       names = "--store",
       paramLabel = "NAME",
-      description = "The SnapshotStore. Default: the only one of the namespace.")
+      description =
+          "SnapshotStore to write to. Default: the namespace's store, if it has only one.")
   private String store;
 
   @Option(

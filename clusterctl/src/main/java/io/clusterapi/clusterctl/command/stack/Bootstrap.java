@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
 /** {@code bootstrap}: hands over to the launcher, which has the programs of a management plane. */
 @Command(
     name = "bootstrap",
-    footer = {"", "It runs the capi script of this package, or of the folder in $CAPI_HOME."})
+    footer = {"", "This command runs the capi script in this package, or in $CAPI_HOME."})
 public final class Bootstrap implements Callable<Integer> {
   private final Terminal terminal;
 

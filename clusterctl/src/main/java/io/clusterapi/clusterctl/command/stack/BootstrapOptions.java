@@ -13,8 +13,8 @@ import picocli.CommandLine.Parameters;
     abbreviateSynopsis = true,
     sortOptions = false,
     description = {
-      "Makes a management cluster that manages itself.",
-      "Starts a temporary management plane on this machine, creates the cluster, installs the services there (init) and hands everything over (move). The new plane then adds a worker and removes it again. At last the temporary plane and its data are removed. The cloud's credentials are copied into the cluster. After an interruption the same command goes on."
+      "Creates a self-hosted management cluster.",
+      "Starts a temporary management plane on this machine, creates the cluster, installs the services in it (init), and transfers all objects to it (move). As a test, the new management plane then adds and removes a worker. Finally, the temporary management plane and its data are deleted. The cloud credentials are copied into the cluster. If the command is interrupted, run it again to resume."
     })
 public final class BootstrapOptions {
   /** Where the machines run. */
@@ -27,20 +27,20 @@ public final class BootstrapOptions {
       names = {"-f", "--file"},
       paramLabel = "FILE",
       description =
-          "Manifest with one Cluster; - reads standard input. Default: the built-in flavor complete, or on docker the plain one.")
+          "Manifest with one Cluster; - reads standard input. Default: the built-in flavor complete, or the default flavor with docker.")
   public String file;
 
   @Option(
       names = "--env",
       paramLabel = "FILE",
-      description = "KEY=VALUE lines for the manifest's variables.")
+      description = "File with KEY=VALUE lines for the manifest's variables.")
   public Path values;
 
   @Option(
       names = "--cloud",
       paramLabel = "sim|real",
       description =
-          "Simulated clouds (the default), or the real ones with the credentials of the environment.")
+          "Uses simulated clouds (the default), or real clouds with credentials from the environment.")
   public Cloud cloud = Cloud.sim;
 
   @Option(
@@ -48,51 +48,55 @@ public final class BootstrapOptions {
       split = ",",
       paramLabel = "PROVIDER",
       description =
-          "Providers to install besides the manifest's. Without -f the first makes the cluster. Default: aws.")
+          "Providers to install in addition to the one that the manifest uses. Without -f, the first provider creates the cluster. Default: aws.")
   public List<String> infrastructures = new ArrayList<>();
 
-  @Option(names = "--name", paramLabel = "NAME", description = "Without -f. Default: management.")
+  @Option(
+      names = "--name",
+      paramLabel = "NAME",
+      description = "Name of the cluster, if you omit -f. Default: management.")
   public String name;
 
   @Option(
       names = "--kubernetes-version",
       paramLabel = "VERSION",
-      description = "Without -f. Default: that of ./capi quickstart.")
+      description =
+          "Kubernetes version, if you omit -f. Default: the same as for ./capi quickstart.")
   public String kubernetesVersion;
 
   @Option(
       names = "--control-plane-machine-count",
       paramLabel = "N",
-      description = "Without -f. Default: 1.")
+      description = "Number of Machines, if you omit -f. Default: 1.")
   public Integer controlPlane;
 
   @Option(
       names = "--worker-machine-count",
       paramLabel = "N",
-      description = "Without -f. Default: 1.")
+      description = "Number of Machines, if you omit -f. Default: 1.")
   public Integer workers;
 
   @Option(
       names = "--skip-scaling",
-      description = "Adds no worker, for a cloud without a spare machine.")
+      description = "Skips the test that adds a worker. Use it if the cloud has no spare machine.")
   public boolean skipScaling;
 
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
       converter = Seconds.class,
-      description = "How long a step may make no progress. Default: 1800.")
+      description = "How long to wait for a step that makes no progress. Default: 1800.")
   public int timeout = 1800;
 
   @Option(
       names = "--abort",
       description =
-          "Deletes the unfinished cluster with its machines, then the temporary plane. Refused after the move.")
+          "Deletes the unfinished cluster with its machines, and then the temporary management plane. Not possible after the move.")
   public boolean abort;
 
   @Parameters(
       paramLabel = "INIT_OPTION",
       description =
-          "After --: options of clusterctl init, such as --image-repository, --kafka and --postgres.")
+          "Options after -- are passed to clusterctl init, such as --image-repository, --kafka and --postgres.")
   public List<String> initOptions = new ArrayList<>();
 }

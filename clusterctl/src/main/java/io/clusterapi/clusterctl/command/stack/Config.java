@@ -34,7 +34,7 @@ public final class Config implements Runnable {
       name = "repositories",
       description = {
         "Lists the providers and their manifests.",
-        "Ours are built into clusterctl. Foreign ones come from their URL. Changes nothing."
+        "This project's providers are built into clusterctl. Foreign (third-party) providers are downloaded from their URLs. Changes nothing."
       })
   static final class Repositories implements Runnable {
     private static final String ROW = "%-20s %-24s %-9s %s%n";
@@ -48,7 +48,7 @@ public final class Config implements Runnable {
         names = {"-o", "--output"},
         paramLabel = "text|yaml",
         defaultValue = "text",
-        description = "Default: text.")
+        description = "Output format. Default: text.")
     private String output;
 
     Repositories(Terminal terminal) {

@@ -22,7 +22,7 @@ public final class HostOptions {
   @Option(
       names = "--kubeconfig-context",
       paramLabel = "NAME",
-      description = "Context of the kubeconfig. Default: its current one.")
+      description = "Kubeconfig context to use. Default: the current context.")
   private String context;
 
   @Option(
@@ -30,7 +30,7 @@ public final class HostOptions {
       paramLabel = "SECONDS",
       converter = Seconds.class,
       defaultValue = "300",
-      description = "How long each wait may take. Default: 300.")
+      description = "Timeout for each step that waits. Default: 300.")
   private int timeoutSeconds;
 
   public Host connect(Terminal terminal) {

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
     name = "init",
     description = {
       "Turns a Kubernetes cluster into a management cluster.",
-      "Creates the namespace capi-system with the services and their keys, cluster roles, and APIServices for the groups of Cluster API. It remembers its options: a second run changes only what you add."
+      "Creates the namespace capi-system with the services and their keys, as well as ClusterRoles and the APIServices for the Cluster API groups. The options are saved, so a later run changes only the options that you pass."
     },
     abbreviateSynopsis = true,
     subcommands = Init.ListImages.class)
@@ -48,27 +48,27 @@ public final class Init implements Runnable {
     @Mixin private HostOptions host;
     @Mixin private InstallOptions install;
 
-    @Option(names = "--wait-providers", description = "Waits until the services answer.")
+    @Option(names = "--wait-providers", description = "Waits until the services respond.")
     private boolean wait;
 
     @Option(
         names = "--credentials-from-env",
         description =
-            "Makes the missing Secrets of providers from their variables, such as AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. An error names each missing variable.")
+            "Creates the providers' missing credential Secrets from environment variables, such as AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. If variables are missing, the error lists them.")
     private boolean fromEnvironment;
 
     @Option(
         names = "--kafka-ca",
         paramLabel = "FILE",
         description =
-            "Authority of your own Kafka, in PEM. The password comes from CAPI_KAFKA_PASSWORD.")
+            "PEM file with the CA certificate of your own Kafka. The password is read from CAPI_KAFKA_PASSWORD.")
     private String kafkaAuthority;
 
     @Option(
         names = "--postgres-ca",
         paramLabel = "FILE",
         description =
-            "Authority of your own PostgreSQL, in PEM. The password comes from CAPI_POSTGRES_PASSWORD.")
+            "PEM file with the CA certificate of your own PostgreSQL. The password is read from CAPI_POSTGRES_PASSWORD.")
     private String postgresAuthority;
 
     private Credentials credentials(Terminal terminal) {
@@ -96,8 +96,8 @@ public final class Init implements Runnable {
       name = "list-images",
       abbreviateSynopsis = true,
       description = {
-        "Lists the images that init runs with the same options.",
-        "Changes nothing and needs no cluster. Operators choose their own images."
+        "Lists the container images that init would use with the same options.",
+        "Changes nothing and needs no cluster. The list omits the images that operators such as Strimzi select."
       })
   static final class ListImages implements Runnable {
     private final Terminal terminal;

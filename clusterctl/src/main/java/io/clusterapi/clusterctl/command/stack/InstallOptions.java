@@ -29,38 +29,40 @@ public final class InstallOptions {
       split = ",",
       paramLabel = "GROUP",
       description =
-          "API groups, or GROUP/VERSION, that the host serves instead of the gateway, for the CRDs of foreign providers.")
+          "API groups, or GROUP/VERSION, that the host cluster serves instead of the gateway. Use it for the CRDs of foreign (third-party) providers.")
   private List<String> left = new ArrayList<>();
 
   @Option(
       names = "--bridge",
-      description = "Adds the bridge for foreign providers that you install by other means.")
+      description =
+          "Installs bridge-svc, which connects foreign providers that you install separately.")
   private boolean bridge;
 
   @Option(
       names = "--helm-addons",
       description =
-          "Serves HelmChartProxies through the host, and makes room for Helm. Not together with upstream's --addon helm.")
+          "Serves HelmChartProxies through the host cluster's API server, and allocates resources for Helm. Cannot be combined with upstream's --addon helm.")
   private Boolean helm;
 
   @Option(
       names = "--kafka",
       paramLabel = "SERVER",
       description =
-          "evaluation (the default: one Pod), strimzi, or your own as USER@HOST:PORT[,HOST:PORT].")
+          "Kafka to use: evaluation (a single Pod, the default), strimzi, or your own as USER@HOST:PORT[,HOST:PORT].")
   private String kafka;
 
   @Option(
       names = "--postgres",
       paramLabel = "SERVER",
       description =
-          "evaluation (the default: one Pod), cloudnativepg, or postgresql://USER@HOST/DATABASE.")
+          "PostgreSQL to use: evaluation (a single Pod, the default), cloudnativepg, or postgresql://USER@HOST/DATABASE.")
   private String postgres;
 
   @Option(
       names = "--replicas",
       paramLabel = "N",
-      description = "Pods of each service. Default: 1 with the evaluation servers, else 2.")
+      description =
+          "Number of Pods per service. Default: 1 with the evaluation Kafka and PostgreSQL, otherwise 2.")
   private Integer replicas;
 
   @Option(

@@ -17,7 +17,7 @@ public final class ProviderOptions {
       split = ",",
       paramLabel = "NAME",
       description =
-          "Infrastructure providers, such as aws. clusterctl config repositories lists them. NAME=FILE names the components of a foreign provider: a file, folder or URL.")
+          "Infrastructure providers, such as aws. clusterctl config repositories lists them. For a foreign (third-party) provider, NAME=FILE specifies the file, directory or URL of its components.")
   private List<String> infrastructure = new ArrayList<>();
 
   @Option(names = "--core", paramLabel = "NAME", description = "The core provider: cluster-api.")

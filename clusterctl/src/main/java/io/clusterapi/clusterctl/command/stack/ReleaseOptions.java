@@ -28,33 +28,33 @@ final class ReleaseOptions {
   @Option(
       names = "--image-repository",
       paramLabel = "REGISTRY",
-      description = "Where ./capi images --push put the images.")
+      description = "Registry that contains the images, as passed to ./capi images --push.")
   private String repository;
 
   @Option(
       names = "--server-image-repository",
       paramLabel = "REGISTRY",
-      description = "A mirror with the images of the evaluation servers.")
+      description = "Registry mirror for the images of the evaluation Kafka and PostgreSQL.")
   private String serverRepository;
 
   @Option(
       names = "--image-tag",
       paramLabel = "TAG",
       description =
-          "Tag of the images, which must be of the same build as this clusterctl. Default: its version.")
+          "Image tag. The images must come from the same build as this clusterctl. Default: its version.")
   private String tag;
 
   @Option(
       names = "--set",
       paramLabel = "KEY=VALUE",
-      description = "A setting of all services. KEY= takes it back.")
+      description = "Applies a setting to all services. KEY= removes it.")
   private Map<String, String> settings = new LinkedHashMap<>();
 
   @Option(
       names = "--env",
       paramLabel = "NAME=VALUE",
       description =
-          "An environment variable of all services, such as HTTPS_PROXY. NAME= takes it back.")
+          "Sets an environment variable in all services, such as HTTPS_PROXY. NAME= removes it.")
   private Map<String, String> variables = new LinkedHashMap<>();
 
   /** The choices, changed by the options that were given. */

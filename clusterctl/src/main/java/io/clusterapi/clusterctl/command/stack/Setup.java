@@ -13,8 +13,8 @@ import picocli.CommandLine.Option;
 /** {@code setup}. */
 @Command(
     name = "setup",
-    description = "Makes the Secrets that an installation on Kubernetes lacks.",
-    footer = {"", "The Job capi-setup of deploy/kubernetes runs it."})
+    description = "Creates the missing Secrets of an installation on Kubernetes.",
+    footer = {"", "The Job capi-setup in deploy/kubernetes runs this command."})
 public final class Setup implements Runnable {
   private final Terminal terminal;
 
@@ -24,12 +24,12 @@ public final class Setup implements Runnable {
       names = "--service-account",
       paramLabel = "FOLDER",
       description =
-          "Folder with the credentials of a Pod's service account, to use instead of a kubeconfig.")
+          "Directory with the credentials of a Pod's ServiceAccount, to use instead of a kubeconfig.")
   private Path serviceAccount;
 
   @Option(
       names = "--evaluation-servers",
-      description = "Also for the Kafka and PostgreSQL of the evaluation overlay.")
+      description = "Also creates the Secrets for Kafka and PostgreSQL in the evaluation overlay.")
   private boolean evaluationServers;
 
   Setup(Terminal terminal) {

@@ -13,9 +13,9 @@ import picocli.CommandLine.Parameters;
 public final class UpgradeStack {
   private static final String CONTRACT = "v1beta2";
   private static final String SERVERS =
-      "Also upgrades the evaluation servers of Kafka and PostgreSQL. The management API pauses while they restart.";
+      "Also upgrades the evaluation Kafka and PostgreSQL. The management API is unavailable while they restart.";
   private static final String FORCE =
-      "Goes on although objects use the higher feature level. They keep their fields, but an older version ignores them.";
+      "Continues even if objects use the higher feature level. They keep their fields, but an older version ignores them.";
 
   private UpgradeStack() {}
 
@@ -50,7 +50,7 @@ public final class UpgradeStack {
       abbreviateSynopsis = true,
       description = {
         "Upgrades the management plane to the version of this clusterctl.",
-        "Replaces all services Pod by Pod, whichever providers you name, and then raises the feature level. If the old version cannot run beside the new one, it stops all services first. After a failure it goes back if the old version can read the data. After an interruption, run it again."
+        "Performs a rolling update of all services, regardless of the providers that you specify, and then raises the feature level. If the two versions cannot run together, all services are stopped first. A failed upgrade is rolled back if the old version can read the data. If the command is interrupted, run it again."
       })
   public static final class Apply implements Runnable {
     private final Terminal terminal;
@@ -63,7 +63,7 @@ public final class UpgradeStack {
         names = "--contract",
         paramLabel = "VERSION",
         defaultValue = CONTRACT,
-        description = "The contract of Cluster API: v1beta2.")
+        description = "Cluster API contract version: v1beta2.")
     private String contract;
 
     @Option(names = "--wait-providers", description = "Has no effect: an upgrade always waits.")
@@ -72,7 +72,8 @@ public final class UpgradeStack {
 
     @Option(
         names = "--keep-feature-level",
-        description = "Leaves new kinds and fields switched off until clusterctl upgrade level.")
+        description =
+            "Keeps new kinds and fields disabled until you enable them with clusterctl upgrade level.")
     private boolean keepLevel;
 
     @Option(names = "--upgrade-servers", description = SERVERS)
@@ -99,8 +100,8 @@ public final class UpgradeStack {
       name = "rollback",
       abbreviateSynopsis = true,
       description = {
-        "Undoes the last upgrade of the management plane.",
-        "Lowers the feature level, and replaces all services by those from before. Changes no object, and refuses when the old version cannot read the data."
+        "Rolls back the last upgrade of the management plane.",
+        "Lowers the feature level, and returns all services to their previous version. Changes no objects, and fails if that version cannot read the data."
       })
   public static final class Rollback implements Runnable {
     private final Terminal terminal;
@@ -109,7 +110,8 @@ public final class UpgradeStack {
 
     @Option(
         names = "--data-restored",
-        description = "Says that you have restored PostgreSQL and Kafka from before the upgrade.")
+        description =
+            "Confirms that you have restored PostgreSQL and Kafka to their state before the upgrade.")
     private boolean dataRestored;
 
     @Option(names = "--force", description = FORCE)
@@ -130,7 +132,7 @@ public final class UpgradeStack {
       abbreviateSynopsis = true,
       description = {
         "Shows or sets the feature level of the management plane.",
-        "New kinds, fields and commands wait for their level. It rises only when all processes know it."
+        "The feature level enables the new kinds, fields and commands of a release. You can raise it only when all processes support the new level."
       })
   public static final class Level implements Runnable {
 

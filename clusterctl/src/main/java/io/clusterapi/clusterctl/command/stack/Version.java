@@ -19,7 +19,7 @@ public final class Version implements Runnable {
       names = {"-o", "--output"},
       paramLabel = "short|json|yaml",
       defaultValue = "",
-      description = "Prints only the version, or data.")
+      description = "Output format. short prints only the version number.")
   private String output;
 
   Version(Terminal terminal) {

@@ -10,7 +10,7 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "apply",
     description =
-        "Creates or changes the objects of a file, filling in its variables as clusterctl does.",
+        "Creates or updates the objects in a file, substituting variables as clusterctl does.",
     mixinStandardHelpOptions = true)
 final class ApplyCommand implements Callable<Integer> {
   @ParentCommand private Capi capi;
@@ -18,7 +18,7 @@ final class ApplyCommand implements Callable<Integer> {
 
   @Option(
       names = "--dry-run",
-      description = "Check the objects and show the changes without storing them.")
+      description = "Validates the objects and shows the changes without storing them.")
   private boolean dryRun;
 
   @Override

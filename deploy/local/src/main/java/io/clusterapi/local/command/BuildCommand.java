@@ -21,7 +21,8 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(
     name = "build",
-    description = "Builds missing programs, and prepares fast starts.",
+    description =
+        "Builds missing programs, and the class-data archives that speed up their startup.",
     mixinStandardHelpOptions = true)
 final class BuildCommand implements Callable<Integer> {
   private static final Duration CREATION = Duration.ofSeconds(120);
@@ -31,7 +32,8 @@ final class BuildCommand implements Callable<Integer> {
 
   @Option(
       names = "--separate",
-      description = "Give each service a whole class-data archive of its own, as an image needs.")
+      description =
+          "Creates a standalone class-data archive for each service, as container images require.")
   private boolean separate;
 
   // The start script has already built the jars.

@@ -17,7 +17,7 @@ import picocli.CommandLine.ParentCommand;
 final class CaCommand implements Runnable {
   @ParentCommand private Capi capi;
 
-  @Option(names = "--topics", description = "The CA for clients of the topics instead.")
+  @Option(names = "--topics", description = "Prints the CA certificate for Kafka clients instead.")
   private boolean topics;
 
   @Override

@@ -27,8 +27,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "dlq",
     description =
-        "Shows records that services could not read or apply, and publishes them again when the"
-            + " cause is gone.",
+        "Lists, republishes or discards dead letters: Kafka records that a service could not read or apply.",
     mixinStandardHelpOptions = true)
 final class DeadLetterCommand implements Runnable {
   /** The forms of the output. */
@@ -43,7 +42,7 @@ final class DeadLetterCommand implements Runnable {
   @Option(
       names = "--topic",
       scope = ScopeType.INHERIT,
-      description = "Only records of this topic, for example capi.machine.commands.v1.")
+      description = "Selects only records from this topic, such as capi.machine.commands.v1.")
   private String topic;
 
   @Mixin private KafkaBroker broker;
@@ -55,16 +54,18 @@ final class DeadLetterCommand implements Runnable {
   }
 
   @Command(
-      description = "Lists the waiting records with their reasons.",
+      description = "Lists the pending dead letters, and why they failed.",
       mixinStandardHelpOptions = true)
   int list(
-      @Option(names = "--all", description = "Also what was published again or discarded.")
+      @Option(
+              names = "--all",
+              description = "Includes records that were already republished or discarded.")
           boolean all,
       @Option(
               names = {"-o", "--output"},
               paramLabel = "table|json",
               defaultValue = "table",
-              description = "The form of the output.")
+              description = "Output format.")
           Output output) {
     List<DeadLetter> letters = with(box -> box.list(chosen(), all));
     if (output == Output.json) {
@@ -76,7 +77,8 @@ final class DeadLetterCommand implements Runnable {
   }
 
   @Command(
-      description = "Publishes the waiting records again, unchanged.",
+      description =
+          "Republishes the pending dead letters unchanged. Fix the cause of their failure first.",
       mixinStandardHelpOptions = true)
   int redrive() {
     Redriven redriven = with(box -> box.redrive(chosen()));
@@ -100,7 +102,7 @@ final class DeadLetterCommand implements Runnable {
   }
 
   @Command(
-      description = "Discards the waiting records without publishing them.",
+      description = "Discards the pending dead letters without republishing them.",
       mixinStandardHelpOptions = true)
   int discard() {
     int discarded = with(box -> box.discard(chosen()));

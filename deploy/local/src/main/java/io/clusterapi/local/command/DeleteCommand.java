@@ -12,7 +12,7 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "delete",
     description =
-        "Deletes the objects of a file: Clusters first, with their infrastructure, then the rest.",
+        "Deletes the objects in a file, starting with the Clusters and their infrastructure.",
     mixinStandardHelpOptions = true)
 final class DeleteCommand implements Callable<Integer> {
   @ParentCommand private Capi capi;
@@ -23,7 +23,8 @@ final class DeleteCommand implements Callable<Integer> {
       paramLabel = "SECONDS",
       converter = Seconds.class,
       defaultValue = "600",
-      description = "How long to wait for the Clusters; 0 to ask for the deletion and not wait.")
+      description =
+          "How long to wait until the Clusters are deleted. 0 requests the deletion without waiting.")
   private int timeout;
 
   @Override

@@ -9,7 +9,7 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(
     name = "down",
-    description = "Stops what was started here. Data is kept.",
+    description = "Stops the local management plane. Data is kept.",
     mixinStandardHelpOptions = true)
 final class DownCommand implements Callable<Integer> {
   @ParentCommand private Capi capi;

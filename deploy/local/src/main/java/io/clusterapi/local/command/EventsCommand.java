@@ -30,17 +30,17 @@ final class EventsCommand implements Callable<Integer> {
       index = "0",
       arity = "0..1",
       paramLabel = "CLUSTER",
-      description = "Only events of this cluster and its objects.")
+      description = "Shows only events of this cluster and its objects.")
   private String cluster;
 
   @Option(
       names = {"-n", "--namespace"},
-      description = "Only objects of this namespace.")
+      description = "Shows only events in this namespace.")
   private String namespace;
 
   @Option(
       names = {"-f", "--follow"},
-      description = "Keep showing new events until Ctrl-C.")
+      description = "Streams new events until you press Ctrl-C.")
   private boolean follow;
 
   private long told;

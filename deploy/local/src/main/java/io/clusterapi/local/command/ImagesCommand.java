@@ -11,7 +11,7 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(
     name = "images",
-    description = "Makes a container image of each program, without a container engine.",
+    description = "Builds a container image for each program, without a container engine.",
     mixinStandardHelpOptions = true)
 final class ImagesCommand implements Callable<Integer> {
   @ParentCommand private Capi capi;
@@ -21,7 +21,7 @@ final class ImagesCommand implements Callable<Integer> {
       paramLabel = "IMAGE",
       defaultValue = "eclipse-temurin:25-jre",
       description =
-          "What the programs are put on: an image with Java 17 or newer (default: ${DEFAULT-VALUE}), files written by docker save, one for each processor, or this-machine for the Java and the libraries of this machine.",
+          "Base image with Java 17 or newer (default: ${DEFAULT-VALUE}). You can also pass files from docker save, one per architecture, or this-machine to use the local Java and system libraries.",
       arity = "1..*")
   private List<String> bases;
 
@@ -29,7 +29,8 @@ final class ImagesCommand implements Callable<Integer> {
       names = "--platform",
       paramLabel = "amd64|arm64",
       split = ",",
-      description = "Processors, for a base of a registry. Default: that of this machine.")
+      description =
+          "CPU architectures to build, if the base image comes from a registry. Default: this machine's architecture.")
   private List<String> platforms = List.of(ImageBuild.ownArchitecture());
 
   @Option(
@@ -43,12 +44,13 @@ final class ImagesCommand implements Callable<Integer> {
       paramLabel = "NAME",
       split = ",",
       description =
-          "Services, clusterctl, or stand-ins for the images of the servers: kafka, postgres. Default: all services and clusterctl.")
+          "Images to build: service names, clusterctl, or kafka and postgres for test substitutes of the official images. Default: all services and clusterctl.")
   private List<String> names;
 
   @Option(
       names = "--no-class-data",
-      description = "Runs no program first. The images are made sooner, and start slower.")
+      description =
+          "Skips the training run that creates class-data archives. The images build faster, but start more slowly.")
   private boolean noClassData;
 
   // In a checkout, the starting script has built programs and bill of materials before.

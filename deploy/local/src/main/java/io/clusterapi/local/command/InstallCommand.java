@@ -46,14 +46,14 @@ final class InstallCommand implements Callable<Integer> {
       names = "--url",
       paramLabel = "URL",
       description =
-          "The address for other hosts, such as https://capi.example.com (capi.external-url).")
+          "URL at which other computers reach the management plane, such as https://capi.example.com (capi.external-url).")
   private String url;
 
   @Option(
       names = "--cloud",
       paramLabel = "sim|real",
       description =
-          "Simulated or real clouds (capi.local.cloud). Default: as before, at first sim.")
+          "Uses simulated or real clouds (capi.local.cloud). Default: the previous choice, or sim for a new installation.")
   private CloudChoice cloud;
 
   @Option(
@@ -61,7 +61,7 @@ final class InstallCommand implements Callable<Integer> {
       split = ",",
       paramLabel = "PROVIDER",
       description =
-          "The providers to add, or all (capi.local.providers). Default: as before, at first aws.")
+          "Providers to add, or all (capi.local.providers). Default: the previous choice, or aws for a new installation.")
   private List<String> providers = List.of();
 
   @Option(
@@ -74,10 +74,10 @@ final class InstallCommand implements Callable<Integer> {
       names = "--from",
       paramLabel = "DIRECTORY",
       description =
-          "Take over the clusters and settings of a stopped capi up: its package, checkout or state directory.")
+          "Takes over the clusters and settings of a stopped local stack. Specify its package, checkout or state directory.")
   private Path from;
 
-  @Option(names = "--dry-run", description = "Run the checks and show the plan. Change nothing.")
+  @Option(names = "--dry-run", description = "Runs the checks and shows the plan. Changes nothing.")
   private boolean dryRun;
 
   /** The parts of an installation, in their order. */

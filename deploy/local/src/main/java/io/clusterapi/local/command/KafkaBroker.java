@@ -24,7 +24,7 @@ final class KafkaBroker {
       scope = ScopeType.INHERIT,
       paramLabel = "HOST:PORT",
       description =
-          "Another broker than that of the local stack, reached as capi.kafka.* in capi.properties says.")
+          "Kafka brokers to use instead of the local one. The connection uses the capi.kafka.* settings in capi.properties.")
   private String servers;
 
   /** Calls a function with the client properties for the broker, by Kafka's own keys. */

@@ -21,7 +21,7 @@ import picocli.CommandLine.ParentCommand;
     name = "kubeconfig",
     description = {
       "Prints the path of the management API's administrator kubeconfig.",
-      "With the name of a cluster: writes that cluster's kubeconfig and prints its path. A server name that only a simulated cloud's DNS knows is replaced by its address."
+      "With CLUSTER, writes that cluster's kubeconfig and prints its path. If only a simulated cloud's DNS can resolve the server's name, the kubeconfig uses its IP address."
     },
     mixinStandardHelpOptions = true)
 final class KubeconfigCommand implements Callable<Integer> {
@@ -31,7 +31,7 @@ final class KubeconfigCommand implements Callable<Integer> {
       index = "0",
       arity = "0..1",
       paramLabel = "CLUSTER",
-      description = "A cluster made with this stack.")
+      description = "Name of a cluster in this management plane.")
   private String cluster;
 
   @Option(
@@ -43,7 +43,7 @@ final class KubeconfigCommand implements Callable<Integer> {
   @Option(
       names = "--external",
       description =
-          "Print the administrator's kubeconfig for other hosts (capi.external-url), instead of a path.")
+          "Prints the administrator's kubeconfig for other computers (capi.external-url), instead of a path.")
   private boolean external;
 
   @Override

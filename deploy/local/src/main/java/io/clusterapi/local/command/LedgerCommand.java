@@ -32,14 +32,17 @@ final class LedgerCommand implements Callable<Integer> {
 
   @ParentCommand private Capi capi;
 
-  @Option(names = "--live", description = "Only existing resources; prints 'empty' without any.")
+  @Option(
+      names = "--live",
+      description = "Lists only resources that still exist, or prints 'empty' if there are none.")
   private boolean live;
 
   @Option(
       names = {"-o", "--output"},
       paramLabel = "table|wide|json",
       defaultValue = "table",
-      description = "table: what fits the terminal. wide: all columns. json: all fields.")
+      description =
+          "Output format: table fits the terminal, wide has all columns, and json has all fields.")
   private Output output;
 
   @Override

@@ -25,7 +25,7 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(
     name = "logs",
-    description = "Shows the log of a service; without a name, the last warnings of each.",
+    description = "Shows a service's log, or the recent warnings of all services if you name none.",
     mixinStandardHelpOptions = true)
 final class LogsCommand implements Callable<Integer> {
   private static final int OF_ALL = 10;
@@ -37,26 +37,25 @@ final class LogsCommand implements Callable<Integer> {
       index = "0",
       arity = "0..1",
       paramLabel = "SERVICE",
-      description = "For example machine-svc, gateway, kafka.")
+      description = "Component name, such as machine-svc, gateway or kafka.")
   private String service;
 
   @Option(
       names = {"-f", "--follow"},
-      description = "Keep showing new lines until Ctrl-C.")
+      description = "Streams new lines until you press Ctrl-C.")
   private boolean follow;
 
-  @Option(names = "--tail", paramLabel = "LINES", description = "How many of the last lines.")
+  @Option(names = "--tail", paramLabel = "LINES", description = "Number of recent lines to show.")
   private Integer tail;
 
   @Option(
       names = "--level",
       paramLabel = "LEVEL",
       description =
-          "Only lines of this level or above: ${COMPLETION-CANDIDATES}. Default: INFO for one"
-              + " service and with --follow, WARN for all.")
+          "Minimum log level: ${COMPLETION-CANDIDATES}. Default: INFO for a single service or with --follow, otherwise WARN.")
   private LogEntry.Level level;
 
-  @Option(names = "--traces", description = "Stack traces as well.")
+  @Option(names = "--traces", description = "Includes stack traces.")
   private boolean traces;
 
   @Override

@@ -12,13 +12,14 @@ final class ManifestFile {
       names = {"-f", "--file"},
       required = true,
       paramLabel = "FILE",
-      description = "The manifests; - for standard input.")
+      description = "File with the manifests; - reads standard input.")
   private String file;
 
   @Option(
       names = "--env",
       paramLabel = "FILE",
-      description = "KEY=VALUE lines for the variables; the environment wins.")
+      description =
+          "File with KEY=VALUE lines for the manifests' variables. Environment variables override the file.")
   private Path values;
 
   Bundle read() {

@@ -9,7 +9,8 @@ import picocli.CommandLine.Command;
  */
 @Command(
     name = "node-image",
-    description = "Makes the images of nodes for Docker or Podman from packages, without pulling.",
+    description =
+        "Builds node images for Docker or Podman from packages, without pulling an image.",
     mixinStandardHelpOptions = true)
 final class NodeImageCommand implements Runnable {
   @Override

@@ -35,8 +35,7 @@ final class PackageCommand implements Callable<Integer> {
 
   @Option(
       names = "--without-helm",
-      description =
-          "Leave Helm out of the packages in target/dist. They then cannot install charts.")
+      description = "Omits Helm from the packages in target/dist. They then cannot install charts.")
   private boolean withoutHelm;
 
   // The starting script has built programs and bill of materials before it comes here.

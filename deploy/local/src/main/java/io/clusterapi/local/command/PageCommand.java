@@ -9,7 +9,7 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(
     name = "page",
-    description = "Prints a link to the web page. It signs in once, within 10 minutes.",
+    description = "Prints a single-use sign-in link for the web UI, valid for 10 minutes.",
     mixinStandardHelpOptions = true)
 final class PageCommand implements Callable<Integer> {
   @ParentCommand private Capi capi;

@@ -13,7 +13,7 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(
     name = "prometheus",
-    description = "Prints the files with which Prometheus monitors this server.",
+    description = "Prints the Prometheus configuration for monitoring this server.",
     mixinStandardHelpOptions = true)
 final class PrometheusCommand {
   private static final String RULES = "/release/manifests/components/monitoring/rules.yaml";

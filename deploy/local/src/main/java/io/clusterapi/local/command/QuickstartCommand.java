@@ -35,8 +35,8 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(
     name = "quickstart",
-    description = "Starts everything, creates a cluster and shows it becoming ready.",
-    footer = "The stack stays running; stop it with ./capi down.",
+    description = "Starts a local management plane, creates a cluster, and shows its progress.",
+    footer = "The management plane keeps running. Stop it with ./capi down.",
     mixinStandardHelpOptions = true)
 final class QuickstartCommand implements Callable<Integer> {
   /** A version for which both kind and {@code ./capi node-image} have a node image. */
@@ -49,7 +49,7 @@ final class QuickstartCommand implements Callable<Integer> {
       defaultValue = "aws",
       paramLabel = "PROVIDER",
       description =
-          "Where the machines run (default: ${DEFAULT-VALUE}). With docker they are real nodes in containers.")
+          "Infrastructure provider (default: ${DEFAULT-VALUE}). docker runs real nodes in containers.")
   private String infrastructure;
 
   @Option(
@@ -73,32 +73,32 @@ final class QuickstartCommand implements Callable<Integer> {
   @Option(
       names = "--control-plane-machine-count",
       paramLabel = "COUNT",
-      description = "An odd number (default: 3, with docker 1).")
+      description =
+          "Number of control plane Machines, which must be odd (default: 3, or 1 with docker).")
   private Integer controlPlane;
 
   @Option(
       names = "--worker-machine-count",
       paramLabel = "COUNT",
-      description = "Default: 2, with docker 1.")
+      description = "Number of worker Machines. Default: 2, or 1 with docker.")
   private Integer workers;
 
   @Option(
       names = "--env",
       paramLabel = "FILE",
-      description = "KEY=VALUE lines for the template's variables.")
+      description = "File with KEY=VALUE lines for the template's variables.")
   private Path values;
 
   @Option(
       names = "--plain",
-      description = "Leaves out the network plug-in, the cloud controller and storage.")
+      description = "Omits the CNI plugin, the cloud controller manager and the CSI driver.")
   private boolean plain;
 
   @Option(
       names = "--cloud",
       paramLabel = "sim|real",
       description =
-          "sim: simulated clouds (the default). real: the clouds' own endpoints and the credentials"
-              + " of the environment.")
+          "Uses simulated clouds (the default), or real clouds with credentials from the environment.")
   private CloudChoice cloud;
 
   @Option(
@@ -106,7 +106,7 @@ final class QuickstartCommand implements Callable<Integer> {
       paramLabel = "SECONDS",
       converter = Seconds.class,
       defaultValue = "600",
-      description = "Gives up when nothing has changed for this long (default: ${DEFAULT-VALUE}).")
+      description = "How long to wait without progress (default: ${DEFAULT-VALUE}).")
   private int timeout;
 
   @Override

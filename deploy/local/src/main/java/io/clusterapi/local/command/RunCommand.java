@@ -29,7 +29,8 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(
     name = "run",
-    description = "Becomes one process of the installation. The systemd units call it.",
+    description =
+        "Runs one component of an installation in the foreground. The systemd units use this command.",
     mixinStandardHelpOptions = true)
 final class RunCommand implements Callable<Integer> {
   @ParentCommand private Capi capi;
@@ -37,12 +38,12 @@ final class RunCommand implements Callable<Integer> {
   @Parameters(
       arity = "0..1",
       paramLabel = "COMPONENT",
-      description = "For example machine-svc, gateway, kafka.")
+      description = "Component name, such as machine-svc, gateway or kafka.")
   private String name = "";
 
   @Option(
       names = "--prepare",
-      description = "Only create missing keys and certificates. capi install calls this.")
+      description = "Only creates missing keys and certificates. capi install uses this option.")
   private boolean prepare;
 
   @Override

@@ -43,20 +43,23 @@ final class ServerCommand {
 
   @Command(
       name = "join",
-      description = "Installs this package as a further server of an installation.",
+      description = "Installs this package as an additional server of an installation.",
       mixinStandardHelpOptions = true)
   void join(
-      @Parameters(paramLabel = "FILE", description = "The file of capi server invite.") Path file,
+      @Parameters(paramLabel = "FILE", description = "The join file written by capi server invite.")
+          Path file,
       @Option(
               names = "--address",
               required = true,
               paramLabel = "ADDRESS",
-              description = "Where the other servers reach this one (capi.local.server-address).")
+              description =
+                  "Address at which the other servers reach this one (capi.local.server-address).")
           String address,
       @Option(
               names = "--key-file",
               paramLabel = "FILE",
-              description = "A file with the key, or /dev/stdin. Default: ask for it.")
+              description =
+                  "File that contains the join file's key, or /dev/stdin. Default: prompt for the key.")
           Path keyFile) {
     Installation installation = installation();
     Release release = InstallCommand.release(capi);
@@ -76,7 +79,7 @@ final class ServerCommand {
   @Command(
       name = "list",
       description =
-          "Shows all servers. Exits with 1 if one is not ready, or has other keys or providers.",
+          "Lists all servers. Exits with 1 if one is not ready, or if their keys or providers differ.",
       mixinStandardHelpOptions = true)
   int list() {
     return new Membership(installation(), capi.terminal()::line).show() ? 0 : 1;
@@ -87,7 +90,9 @@ final class ServerCommand {
       description = "Removes a lost or uninstalled server from the list.",
       mixinStandardHelpOptions = true)
   void remove(
-      @Parameters(paramLabel = "ADDRESS", description = "As capi server list shows it.")
+      @Parameters(
+              paramLabel = "ADDRESS",
+              description = "The server's address, as shown by capi server list.")
           String address) {
     new Membership(installation(), capi.terminal()::line).remove(address);
   }

@@ -26,7 +26,7 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "status",
     description =
-        "Shows what runs. Exits with 0 when every started component is healthy, else with 1.",
+        "Shows the status of each component. Exits with 0 if all started components are healthy, otherwise with 1.",
     mixinStandardHelpOptions = true)
 final class StatusCommand implements Callable<Integer> {
   @ParentCommand private Capi capi;

@@ -9,7 +9,7 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(
     name = "token",
-    description = "Prints a bearer token of the administrator, such as /swagger-ui/ asks for.",
+    description = "Prints an administrator bearer token, for example for /swagger-ui/.",
     mixinStandardHelpOptions = true)
 final class TokenCommand implements Callable<Integer> {
   @ParentCommand private Capi capi;

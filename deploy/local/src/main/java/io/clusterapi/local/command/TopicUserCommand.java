@@ -29,20 +29,22 @@ final class TopicUserCommand {
       description = "Creates a user, and prints its client settings with its password.",
       mixinStandardHelpOptions = true)
   void create(
-      @Parameters(paramLabel = "NAME", description = "For example billing.") String name,
+      @Parameters(paramLabel = "NAME", description = "The user's name, such as billing.")
+          String name,
       @Option(
               names = "--role",
               required = true,
               split = ",",
               paramLabel = "ROLE",
               description =
-                  "reader: states and history. submitter: manifests, for all namespaces. auditor: the audit log.")
+                  "Roles to grant: reader reads object states and history, submitter submits manifests to all namespaces, and auditor reads the audit log.")
           Set<TopicRole> roles,
       @Option(
               names = "--format",
               defaultValue = "kcat",
               paramLabel = "kcat|java",
-              description = "kcat also suits other librdkafka clients (default: ${DEFAULT-VALUE}).")
+              description =
+                  "Format of the client settings. kcat also works for other librdkafka clients (default: ${DEFAULT-VALUE}).")
           TopicEndpoint.Format format) {
     TopicEndpoint endpoint = new BrokerAccess(capi.preparedOptions()).endpoint();
     print(users -> endpoint.clientSettings(users.create(name, roles), format).strip());

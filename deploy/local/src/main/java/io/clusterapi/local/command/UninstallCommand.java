@@ -25,13 +25,13 @@ final class UninstallCommand implements Callable<Integer> {
 
   @Option(
       names = "--purge",
-      description = "Also delete /var/lib/capi, /var/backups/capi and /etc/capi.")
+      description = "Also deletes /var/lib/capi, /var/backups/capi and /etc/capi.")
   private boolean purge;
 
   @Option(
       names = "--force",
       description =
-          "Purge even if real clusters may exist. Their certificates and credentials are lost.")
+          "Purges even if real clusters may exist. Their certificates and credentials are lost.")
   private boolean force;
 
   @Override

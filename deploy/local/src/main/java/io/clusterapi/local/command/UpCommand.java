@@ -25,21 +25,22 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(
     name = "up",
-    description = "Starts everything and stays until Ctrl-C, or leaves it running with --detach.",
+    description =
+        "Starts a local management plane. It runs until you press Ctrl-C, unless you add --detach.",
     mixinStandardHelpOptions = true)
 final class UpCommand implements Callable<Integer> {
   private static final String WHEN_NONE_IS_CHOSEN = "aws";
 
   @ParentCommand private Capi capi;
 
-  @Option(names = "--detach", description = "Leave it running; stop it later with ./capi down.")
+  @Option(names = "--detach", description = "Runs in the background. Stop it with ./capi down.")
   private boolean detach;
 
   @Option(
       names = "--cloud",
       paramLabel = "sim|real",
       description =
-          "sim: simulated clouds. real: the clouds' own endpoints and the credentials of the environment. Default: as at the last start, at first sim.")
+          "Uses simulated clouds, or real clouds with credentials from the environment. Default: the previous choice, or sim at the first start.")
   private CloudChoice cloud;
 
   @Option(
@@ -47,8 +48,7 @@ final class UpCommand implements Callable<Integer> {
       split = ",",
       paramLabel = "PROVIDER",
       description =
-          "Run these providers, several with commas between, or all; aws when nothing is chosen."
-              + " Those of earlier clusters and of capi.local.providers run anyway.")
+          "Comma-separated providers to run, or all. If none is selected, aws runs. Previously used providers and those in capi.local.providers always run.")
   private List<String> more = List.of();
 
   private final CountDownLatch allEnded = new CountDownLatch(1);

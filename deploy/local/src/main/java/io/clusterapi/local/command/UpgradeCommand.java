@@ -24,12 +24,13 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(
     name = "upgrade",
-    description = "Brings the data of an earlier version to this one, or back.",
+    description =
+        "Upgrades the management plane and its data to this version, or rolls back an upgrade.",
     synopsisSubcommandLabel = "COMMAND",
     mixinStandardHelpOptions = true)
 final class UpgradeCommand {
   private static final String ALLOW_OUTAGE =
-      "With several servers: also when no other server is ready to take over.";
+      "With several servers, continues even if no other server is ready to take over.";
 
   @ParentCommand private Capi capi;
 
@@ -49,13 +50,13 @@ final class UpgradeCommand {
   @Command(
       name = "apply",
       description =
-          "Stops the stack, copies its data, and leaves this version running, which migrates the tables.",
+          "Stops the management plane, backs up its data, and starts this version, which migrates the database.",
       mixinStandardHelpOptions = true)
   void apply(
       @Option(
               names = "--cloud",
               paramLabel = "sim|real",
-              description = "The clouds to run with. Default: as at the last start.")
+              description = "Uses simulated or real clouds. Default: the previous choice.")
           CloudChoice cloud,
       @Option(names = "--allow-outage", description = ALLOW_OUTAGE) boolean allowOutage)
       throws IOException {
@@ -78,17 +79,17 @@ final class UpgradeCommand {
   @Command(
       name = "rollback",
       description =
-          "Undoes the last upgrade. An installation and external servers keep their data. Other stacks stop, and lose later changes of objects.",
+          "Rolls back the last upgrade. Installations and external Kafka and PostgreSQL servers keep their data. Any other local stack is stopped, and loses the changes made to objects since the upgrade.",
       mixinStandardHelpOptions = true)
   void rollback(
       @Option(
               names = "--force",
               description =
-                  "Also when Clusters or Machines have come or gone since, objects use newer fields, or the database does not start.")
+                  "Rolls back even if Clusters or Machines were created or deleted since the upgrade, objects use newer fields, or the database does not start.")
           boolean force,
       @Option(
               names = "--restore-data",
-              description = "On an installation: also restore the data from before the upgrade.")
+              description = "On an installation, also restores the data from before the upgrade.")
           boolean restoreData,
       @Option(names = "--allow-outage", description = ALLOW_OUTAGE) boolean allowOutage)
       throws IOException {
@@ -131,7 +132,7 @@ final class UpgradeCommand {
   @Command(
       name = "restore-data",
       hidden = true,
-      description = "Restores that copy.",
+      description = "Restores the data that copy-data saved.",
       mixinStandardHelpOptions = true)
   void restoreData() throws IOException {
     new DataCopy(capi.server()).restore();
