@@ -112,6 +112,19 @@ class PreflightTest {
     }
     assertThat(passed).contains("3 API servers").doesNotContain("warning");
 
+    stack
+        .api()
+        .patch(
+            "bootstrap.cluster.x-k8s.io/v1beta2",
+            "KubeadmConfigTemplate",
+            "asked",
+            "asked-md-0",
+            ClassCluster.yaml(
+                "spec: {template: {spec: {joinConfiguration: {nodeRegistration: {kubeletExtraArgs: [{name: containerd, value: /run/c.sock}]}}}}}"));
+    assertThat(run(cluster, 1, "upgrade check", "--to=v1.37.3"))
+        .containsPattern("failed +apis +KubeadmConfigTemplate asked-md-0")
+        .contains("an image for 1.37.3");
+
     workload.read(OLD_API, "flow schemas");
     closeBudget(workload);
     apply(workload, STRAY_NODE);

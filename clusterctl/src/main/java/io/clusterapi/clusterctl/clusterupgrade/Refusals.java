@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.progress.MachineGroup;
+import io.clusterapi.model.admission.kubeadm.RemovedOptions;
 import io.clusterapi.model.core.WorkerKind;
 import java.util.List;
 
@@ -108,15 +109,13 @@ final class Refusals {
   }
 
   private static void requireKnownFlags(JsonNode controlPlane, String to) {
-    for (JsonNode arg :
-        controlPlane.at("/spec/kubeadmConfigSpec/clusterConfiguration/apiServer/extraArgs")) {
-      String flag = arg.path("name").asText();
-      if (UpgradeRequest.minor(to) >= 33
-          && (flag.equals("cloud-provider") || flag.equals("cloud-config"))) {
+    for (RemovedOptions.Use use :
+        RemovedOptions.find(controlPlane.at("/spec/kubeadmConfigSpec"), to)) {
+      if (!use.onlyInit()) {
         throw new Failure(
-            "KubeadmControlPlane %s has %s in clusterConfiguration.apiServer.extraArgs."
-                .formatted(MachineGroup.nameOf(controlPlane), flag),
-            "The API server has no such flag since v1.33, and would not start. Remove it first.");
+            "KubeadmControlPlane %s has %s in %s."
+                .formatted(MachineGroup.nameOf(controlPlane), use.name(), use.field()),
+            "Remove it first: %s, and would not start.".formatted(use.reason()));
       }
     }
   }

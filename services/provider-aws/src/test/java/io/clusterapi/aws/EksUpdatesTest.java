@@ -69,8 +69,10 @@ class EksUpdatesTest extends OnEks {
         .containsOnly(1L);
 
     edit(run, "accessConfig: {authenticationMode: api}", "v1.37.0");
-    untilSaid(run, "UpdateClusterVersion 1.37 for spec.version", "Unsupported");
-    assertThat(plane(run).getStatus().version).isEqualTo("v1.36.0");
+    settle(run);
+    edit(run, "accessConfig: {authenticationMode: api}", "v1.38.0");
+    untilSaid(run, "UpdateClusterVersion 1.38 for spec.version", "Unsupported");
+    assertThat(plane(run).getStatus().version).isEqualTo("v1.37.0");
     run.delete();
   }
 

@@ -39,7 +39,7 @@ final class Images {
 
   private static final Pattern WINDOWS = Pattern.compile("win(?:dows)?-(\\d{4})-containerd");
 
-  private static final int NEWEST = 36;
+  private static final int NEWEST = 37;
 
   /** How many patch releases of each minor release there are images of. */
   private static final int PATCHES = 24;

@@ -49,7 +49,7 @@ final class Inventory {
 
   private static List<String> images() {
     List<String> images = new ArrayList<>();
-    for (int minor = 28; minor <= 36; minor++) {
+    for (int minor = 28; minor <= 37; minor++) {
       for (int patch = 0; patch < 16; patch++) {
         images.add(IMAGE.formatted(minor, patch));
       }

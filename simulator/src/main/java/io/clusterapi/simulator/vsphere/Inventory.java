@@ -14,10 +14,10 @@ import java.util.Optional;
 final class Inventory {
   static final String DATACENTER = "dc-1";
 
-  /** Templates are there for Kubernetes v1.30.0 to v1.36.9. */
+  /** Templates are there for Kubernetes v1.30.0 to v1.37.9. */
   private static final int FIRST_MINOR = 30;
 
-  private static final int LAST_MINOR = 36;
+  private static final int LAST_MINOR = 37;
   private static final int PATCHES = 10;
   private static final int FIRST_SNAPSHOTS = 1000;
 

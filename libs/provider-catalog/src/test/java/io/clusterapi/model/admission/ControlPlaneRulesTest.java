@@ -47,7 +47,7 @@ class ControlPlaneRulesTest {
     assertThat(refusals(older, newer))
         .singleElement()
         .asString()
-        .contains("apiServer.extraArgs[0]", flag + " x", "v1.33");
+        .contains("apiServer.extraArgs[0]", "found " + flag + ", but", "v1.33");
     assertThat(refusals(newer)).hasSize(1);
     ObjectNode stored = with(create(older).object(), "spec.version", "v1.33.1");
     assertThat(

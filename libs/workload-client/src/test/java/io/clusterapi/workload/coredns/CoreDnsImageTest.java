@@ -20,7 +20,9 @@ class CoreDnsImageTest {
     "v1.33.1, v1.12.0",
     "1.34.0, v1.12.1",
     "v1.35.3+fips, v1.13.1",
-    "v1.40.0, v1.14.2"
+    "v1.36.1, v1.14.2",
+    "v1.37.0, v1.14.6",
+    "v1.40.0, v1.14.6"
   })
   void theTagBelongsToTheVersionOfKubernetes(String kubernetes, String tag) {
     assertThat(CoreDnsVersion.tagOf(kubernetes)).isEqualTo(tag);

@@ -1,8 +1,11 @@
 package io.clusterapi.cluster.operation;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.cluster.planning.preflight.CloudQuestion;
 import io.clusterapi.cluster.planning.preflight.EtcdSafety;
+import io.clusterapi.cluster.planning.preflight.KubeadmOptions;
+import io.clusterapi.cluster.planning.preflight.PlannedGroup;
 import io.clusterapi.cluster.planning.preflight.PreflightOutcome;
 import io.clusterapi.cluster.planning.preflight.PreflightRequest;
 import io.clusterapi.cluster.planning.preflight.UpgradeStep;
@@ -17,6 +20,8 @@ import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.ManagedService;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.bootstrap.KubeadmConfig;
+import io.clusterapi.model.bootstrap.KubeadmConfigTemplate;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.MachineDeployment;
@@ -129,18 +134,52 @@ class RunPreflight implements OperationHandler {
                     .all()
                     .unis(
                         cloud,
+                        checkOptions(cluster, route.steps().get(route.steps().size() - 1)),
                         checkWorkload(
                             cluster,
                             request,
                             route.steps(),
                             etcd.filter(EtcdSafety::isRolling).isPresent()))
                     .with(
-                        (ofCloud, workload) ->
+                        (ofCloud, options, workload) ->
                             PreflightOutcome.of(
-                                Stream.of(ofEtcd, ofCloud, workload.findings())
+                                Stream.of(ofEtcd, ofCloud, options, workload.findings())
                                     .flatMap(List::stream)
                                     .toList(),
                                 workload.counts())));
+  }
+
+  private Uni<List<UpgradeFinding>> checkOptions(Cluster cluster, UpgradeStep last) {
+    return CloudPreflight.inTurn(
+            last.groups(),
+            group ->
+                findKubeadmConfig(cluster, last, group)
+                    .map(
+                        found ->
+                            found
+                                .map(
+                                    config ->
+                                        KubeadmOptions.judge(config, group.machines().version()))
+                                .orElse(List.of())))
+        .map(lists -> lists.stream().flatMap(List::stream).toList());
+  }
+
+  private Uni<Optional<ObjectNode>> findKubeadmConfig(
+      Cluster cluster, UpgradeStep step, PlannedGroup group) {
+    JsonNode reference = group.planned().at("/spec/template/spec/bootstrap/configRef");
+    String name = reference.path("name").asText();
+    for (Kind kind :
+        List.of(Kinds.of(KubeadmConfigTemplate.class), Kinds.of(KubeadmConfig.class))) {
+      if (kind.kind().equals(reference.path("kind").asText())) {
+        Optional<ObjectNode> planned = step.findPlanned(kind.kind(), name);
+        return planned.isPresent()
+            ? Uni.createFrom().item(planned)
+            : services.find(
+                kind, kind.storageVersion(), cluster.getMetadata().getNamespace(), name);
+      }
+    }
+    return Uni.createFrom()
+        .item(Optional.of(group.planned()).filter(CurrentTopology::isControlPlane));
   }
 
   private Uni<List<ObjectNode>> readGroups(Cluster cluster) {

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.controlplane.pki.CertificatePurpose;
 import io.clusterapi.controlplane.pki.ClusterCertificates;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.admission.kubeadm.RemovedOptions;
 import io.clusterapi.model.bootstrap.JoinConfiguration;
 import io.clusterapi.model.bootstrap.KubeadmConfigSpec;
 import io.clusterapi.model.bootstrap.KubeadmConfigSpec.SecretFileSource;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 
 /** Renders the user data of a machine from its KubeadmConfig and its Cluster. */
 public final class BootstrapData {
@@ -62,8 +65,7 @@ public final class BootstrapData {
           input.spec().initConfiguration.nodeRegistration,
           input.kubernetesVersion());
     }
-    InTreeCloudProviders.checkApiServer(
-        input.spec().clusterConfiguration, input.kubernetesVersion());
+    rejectRemovedOptions(input, use -> !use.isOfJoiningKubelet());
     ObjectNode cluster =
         KubeadmClusterConfiguration.tree(
             input.spec().clusterConfiguration,
@@ -115,6 +117,7 @@ public final class BootstrapData {
 
   private static String join(
       Input input, List<BootstrapFile> files, JsonNode join, Optional<AuthorityBundle> bundle) {
+    rejectRemovedOptions(input, RemovedOptions.Use::isOfJoiningKubelet);
     if (input.spec().joinConfiguration != null) {
       InTreeCloudProviders.check(
           "joinConfiguration",
@@ -257,5 +260,14 @@ public final class BootstrapData {
       return copy;
     }
     return value.isTextual() ? values.textNode(Jinja.quotesThatSurviveYaml(value.asText())) : value;
+  }
+
+  private static void rejectRemovedOptions(Input input, Predicate<RemovedOptions.Use> applies) {
+    for (RemovedOptions.Use use :
+        RemovedOptions.find(Mapper.valueToTree(input.spec()), input.kubernetesVersion())) {
+      if (applies.test(use)) {
+        throw new BootstrapException(use.field() + ": " + use.message());
+      }
+    }
   }
 }

@@ -1,7 +1,6 @@
 package io.clusterapi.controlplane.bootstrap;
 
 import io.clusterapi.model.bootstrap.Arg;
-import io.clusterapi.model.bootstrap.ClusterConfiguration;
 import io.clusterapi.model.bootstrap.NodeRegistrationOptions;
 import java.util.List;
 import java.util.Map;
@@ -15,24 +14,6 @@ final class InTreeCloudProviders {
       Map.of("openstack", 26, "aws", 27, "azure", 30, "vsphere", 30, "gce", 31);
 
   private InTreeCloudProviders() {}
-
-  /** The API server refuses these flags since v1.33, with any value. */
-  static void checkApiServer(ClusterConfiguration spec, String kubernetesVersion) {
-    if (spec == null
-        || spec.apiServer == null
-        || spec.apiServer.extraArgs == null
-        || KubeadmApi.parse(kubernetesVersion).getMinor() < 33) {
-      return;
-    }
-    for (Arg arg : spec.apiServer.extraArgs) {
-      if ("cloud-provider".equals(arg.name) || "cloud-config".equals(arg.name)) {
-        throw new BootstrapException(
-            "clusterConfiguration.apiServer.extraArgs: found "
-                + arg.name
-                + ", but the API server has no such flag since Kubernetes v1.33; remove it");
-      }
-    }
-  }
 
   /**
    * @param parent the field that holds {@code nodeRegistration}

@@ -97,6 +97,20 @@ class BootstrapDataTest {
   }
 
   @Test
+  void aRemovedKubeletFlagIsRejectedWithoutItsValue() {
+    KubeadmConfigSpec spec =
+        Specs.spec(
+            "joinConfiguration: {nodeRegistration: {kubeletExtraArgs: [{name: storage-driver-password, value: hunter2}]}}");
+
+    assertThat(BootstrapData.joinWorker(Specs.input(spec, "v1.36.1"), Specs.DISCOVERY))
+        .contains("storage-driver-password");
+    assertThatThrownBy(
+            () -> BootstrapData.joinWorker(Specs.input(spec, "v1.37.0"), Specs.DISCOVERY))
+        .hasMessageContaining("kubeletExtraArgs: found storage-driver-password")
+        .hasMessageNotContaining("hunter2");
+  }
+
+  @Test
   void aFlagThatTheApiServerHasLostIsRefused() {
     KubeadmConfigSpec spec =
         Specs.spec(

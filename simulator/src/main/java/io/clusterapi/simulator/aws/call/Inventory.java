@@ -23,7 +23,7 @@ public final class Inventory {
 
   /** The versions that EKS offers, oldest first. */
   public static final List<String> EKS_VERSIONS =
-      List.of("1.30", "1.31", "1.32", "1.33", "1.34", "1.35", "1.36");
+      List.of("1.30", "1.31", "1.32", "1.33", "1.34", "1.35", "1.36", "1.37");
 
   private static final String IMAGE_DATE = "1773100800";
 
@@ -177,7 +177,7 @@ public final class Inventory {
   private static final Map<String, List<Image>> IMAGES = new ConcurrentHashMap<>();
 
   /**
-   * The images of a region: Kubernetes v1.30 to v1.36 on three systems, and plain Ubuntu. Outside
+   * The images of a region: Kubernetes v1.30 to v1.37 on three systems, and plain Ubuntu. Outside
    * of the partition {@code aws} there are no images with Kubernetes, and in us-iso none at all.
    */
   public static List<Image> images(String region) {
@@ -202,7 +202,7 @@ public final class Inventory {
 
   private static List<Image> kubernetes(String region) {
     List<Image> images = new ArrayList<>();
-    for (int minor = 30; minor <= 36; minor++) {
+    for (int minor = 30; minor <= 37; minor++) {
       for (int patch = 0; patch < PATCHES; patch++) {
         for (String system : List.of("ubuntu-24.04", "ubuntu-22.04", "flatcar-stable")) {
           for (String architecture : List.of("x86_64", "arm64")) {

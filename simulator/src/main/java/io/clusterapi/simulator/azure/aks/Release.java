@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 record Release(int minor, int patch) {
   static final String DEFAULT = "1.35";
   private static final int OLDEST = 22;
-  private static final int NEWEST = 36;
+  private static final int NEWEST = 37;
   private static final int LAST_PATCH = 23;
 
   /** How many minor versions a pool may lag. The specification still says two. */

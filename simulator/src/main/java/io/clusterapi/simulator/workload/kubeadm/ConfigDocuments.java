@@ -26,6 +26,7 @@ final class ConfigDocuments {
       Map.of("v1beta3", fields("v1beta3"), "v1beta4", fields("v1beta4"));
   // v1beta4 came with kubeadm 1.31.
   private static final int FIRST_MINOR_OF_V1BETA4 = 31;
+  private static final int LAST_MINOR_OF_V1BETA3 = 36;
 
   private final Map<String, ObjectNode> byKind;
   private final Map<String, ObjectNode> written;
@@ -87,7 +88,8 @@ final class ConfigDocuments {
   private static void check(String kind, String apiVersion, ObjectNode document, int minor) {
     String version = apiVersion.startsWith(GROUP) ? apiVersion.substring(GROUP.length()) : "";
     boolean tooNew = version.equals("v1beta4") && minor < FIRST_MINOR_OF_V1BETA4;
-    if (!FIELDS.containsKey(version) || tooNew || !FIELDS.get(version).has(kind)) {
+    boolean removed = version.equals("v1beta3") && minor > LAST_MINOR_OF_V1BETA3;
+    if (!FIELDS.containsKey(version) || tooNew || removed || !FIELDS.get(version).has(kind)) {
       throw new KubeadmException(
           "no kind \""
               + kind

@@ -9,9 +9,7 @@ import io.clusterapi.model.admission.Rules;
 import io.clusterapi.model.admission.Trees;
 import io.clusterapi.model.admission.Versions;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.semver4j.Semver;
 
 /** Upstream's webhook for KubeadmControlPlane. */
@@ -71,26 +69,21 @@ public final class KubeadmControlPlaneRules implements Rules {
     existing.ifPresent(old -> update(object, old, problems));
     // An object that was stored with such a flag must stay writable, for its finalizers too.
     if (existing.map(old -> removedFlags(old).isEmpty()).orElse(true)) {
-      removedFlags(object).forEach(problems::forbidden);
+      removedFlags(object)
+          .forEach(
+              use ->
+                  problems.forbidden(
+                      "spec.kubeadmConfigSpec." + use.field() + use.element(), use.message()));
     }
   }
 
-  /** The flags with which the API server of spec.version would not start, as messages by path. */
-  private static Map<String, String> removedFlags(ObjectNode object) {
-    Map<String, String> found = new TreeMap<>();
-    Semver version = Versions.parse(Trees.text(object, "spec.version"));
-    String path = CLUSTER + ".apiServer.extraArgs";
-    JsonNode args = Trees.at(object, path);
-    for (int i = 0; version != null && version.getMinor() >= 33 && i < args.size(); i++) {
-      String name = args.path(i).path("name").asText();
-      if (name.equals("cloud-provider") || name.equals("cloud-config")) {
-        found.put(
-            path + "[" + i + "]",
-            "found %s %s, but the API server has no such flag since Kubernetes v1.33; remove it"
-                .formatted(name, args.path(i).path("value").asText()));
-      }
-    }
-    return found;
+  /** The options with which no Machine of spec.version could join. */
+  private static List<RemovedOptions.Use> removedFlags(ObjectNode object) {
+    return RemovedOptions.find(
+            object.at("/spec/kubeadmConfigSpec"), object.at("/spec/version").asText())
+        .stream()
+        .filter(use -> !use.onlyInit())
+        .toList();
   }
 
   private static void replicas(JsonNode spec, Problems problems) {

@@ -63,11 +63,15 @@ public record UpgradeStep(
 
   /** The template or infrastructure pool that the class would give a group. */
   public Optional<ObjectNode> findPlannedInfrastructure(MachineGroup group) {
+    return findPlanned(group.infrastructureKind(), group.infrastructureName());
+  }
+
+  /** An object as the class would write it. */
+  public Optional<ObjectNode> findPlanned(String kind, String name) {
     return ofClass.flatMap(
         planned ->
             planned.plan().apply().stream()
-                .filter(
-                    object -> is(object, group.infrastructureKind(), group.infrastructureName()))
+                .filter(object -> is(object, kind, name))
                 .findFirst()
                 .map(object -> apply(TopologyChange.same(planned.before(), object), object)));
   }

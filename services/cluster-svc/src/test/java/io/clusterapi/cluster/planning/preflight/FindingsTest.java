@@ -75,6 +75,26 @@ class FindingsTest {
         .contains("at second. Update");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+    controllerManager: {extraArgs: [{name: concurrent-service-syncs}]} | Failed.*controller manager has no such flag.*
+    scheduler: {extraArgs: [{name: feature-gates, value: "A=true, SidecarContainers=true"}]} | Failed.*has SidecarContainers,.*
+    apiServer: {extraArgs: [{name: feature-gates, value: SidecarContainersToo=true}]} | ''
+    etcd: {local: {extraArgs: [{name: experimental-x}]}} | Failed.*etcd has no such flag.*
+    etcd: {local: {imageTag: 3.7.0-0, extraArgs: [{name: experimental-x}]}} | Failed.*
+    etcd: {local: {imageTag: 3.6.11-0, extraArgs: [{name: experimental-x}]}} | ''
+    featureGates: {PublicKeysECDSA: false} | Warning.*kubeadm has no such feature gate.*
+    """)
+  void anOptionIsReportedFromTheVersionThatRemovesIt(String configuration, String expected) {
+    plane.withObject("/spec/kubeadmConfigSpec").set("clusterConfiguration", yaml(configuration));
+
+    assertThat(KubeadmOptions.judge(plane, "v1.36.9")).isEmpty();
+    assertThat(text(KubeadmOptions.judge(plane, "v1.37.0"))).matches(expected);
+  }
+
   @Test
   void anApiOnlyWarnsAfterAnHourWithoutARequestOrAWatch() {
     assertThat(apis(0, api(32, 1, false))).startsWith("Failed");
