@@ -203,6 +203,14 @@ test("Fargate profiles and address claims are followed only where they can exist
   same(kinds(object("VSphereMachine", "m", { network: { devices: [{ dhcp4: true }] } })), []);
 });
 
+test("add-ons come last in the tree, with their state and their deployed version", () => {
+  const root = cluster();
+  const addon = (name, version, ready) => object("HelmReleaseProxy", name, { version: "2.0" }, [ready], owner("Cluster", "shop"), { version });
+  const addons = [addon("a", "2.0", is("Ready", "True")), addon("b", "1.0", is("Ready", "False", 1, "HelmInstallOrUpgradeFailed")), addon("c", undefined, is("Ready", "False", 1, "HelmReleasePending"))];
+  const { children } = model.buildTree(root, model.indexObjects([root, ...addons, object("MachineHealthCheck", "z")]));
+  same(children.slice(1).map((node) => [model.describeVersion(node.object), node.state.title]), [["2.0", "Ready"], ["1.0 → 2.0", "Failed"], ["→ 2.0", "Waiting"]]);
+});
+
 test("an upgrade counts ready machines of the new version, and says which group waits", () => {
   const group = (name, version) => object("MachineDeployment", name, { replicas: 2, template: { spec: { version } } });
   const machine = (name, of, version) => joined(name, undefined, { version }, owner("MachineDeployment", of));

@@ -1,5 +1,5 @@
 // Follows the objects of one cluster. References tell which kinds those are.
-import { CORE, indexObjects, OPERATIONS } from "../model/objects.js";
+import { CORE, HELM_RELEASE, indexObjects, OPERATIONS } from "../model/objects.js";
 import { attachedKindsOf, referencesOf } from "../model/tree.js";
 import { redraw } from "../views/redraw.js";
 import { Collection } from "./collection.js";
@@ -32,6 +32,7 @@ export class LiveCluster {
       await discoverKinds(signal);
       this.#discovered = true;
       LABELLED_KINDS.forEach((kind) => this.#watch(kindOf({ apiGroup: CORE, kind })));
+      this.#watch(kindOf(HELM_RELEASE));
       [...LABELLED_OPERATIONS, ...SHARED_OPERATIONS].forEach((kind) => this.#watch(kindOf({ apiGroup: OPERATIONS, kind })));
       this.#changed();
       return true;

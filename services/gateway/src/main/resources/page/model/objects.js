@@ -5,6 +5,7 @@
 
 export const CORE = "cluster.x-k8s.io";
 export const OPERATIONS = "operations.clusterapi.io";
+export const HELM_RELEASE = { apiGroup: `addons.${CORE}`, kind: "HelmReleaseProxy" };
 
 /** A condition of the control plane that says nothing about its health. */
 export const SNAPSHOTS_CURRENT = "EtcdSnapshotsCurrent";
@@ -81,3 +82,13 @@ export const isManaged = (object) => Boolean(object?.kind.endsWith("ManagedContr
 
 /** The Kubernetes version that a Machine or a group of Machines asks for. */
 export const versionOf = (object) => object.spec?.version ?? object.spec?.template?.spec?.version ?? "";
+
+export const isAddon = (object) => object.kind === HELM_RELEASE.kind;
+
+/** The version to display. An add-on has its deployed version, followed by the desired one if that differs. */
+export function describeVersion(object) {
+  const desired = versionOf(object);
+  if (!isAddon(object)) return desired;
+  const deployed = object.status?.version ?? "";
+  return desired && desired !== deployed ? `${deployed} → ${desired}`.trim() : deployed;
+}

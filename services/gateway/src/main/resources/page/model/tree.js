@@ -1,5 +1,5 @@
 // Arranges the objects of a cluster as a tree, and its Machines by failure domain.
-import { byName, compareText, CORE, follow, isControlPlane, isManaged, isOperation, keyOf, label, machineGroups, ofKind, versionOf } from "./objects.js";
+import { byName, compareText, CORE, follow, isAddon, isControlPlane, isManaged, isOperation, keyOf, label, machineGroups, ofKind, versionOf } from "./objects.js";
 // The gateway makes providers.js from the providers' descriptors.
 import { MANAGED } from "./providers.js";
 import { stateOf, TONES } from "./state.js";
@@ -60,6 +60,7 @@ export function buildTree(cluster, objects) {
   const first = [follow(objects, cluster.spec?.infrastructureRef), ...machineGroups(cluster, objects)];
   const place = ({ object, state }) => {
     if (first.includes(object)) return first.indexOf(object) - first.length;
+    if (isAddon(object)) return TONES.length + 1;
     return object.kind === "Machine" ? TONES.indexOf(state.tone) : TONES.length;
   };
   const node = (object) => {

@@ -1,6 +1,6 @@
 // Shows the chosen object: its facts, its parts in the cloud, its conditions and its labels.
 import { html, nothing } from "../lit/lit-html.js";
-import { conditionsOf, isActivity, versionOf } from "../model/objects.js";
+import { conditionsOf, describeVersion, isActivity } from "../model/objects.js";
 import { locateMachine, partsOf } from "../model/parts.js";
 import { isFault } from "../model/faults.js";
 import { stateOf, TONES } from "../model/state.js";
@@ -25,7 +25,9 @@ function conditionList(conditions, now) {
 function body(object, objects, now) {
   const { metadata, spec, status } = object;
   const facts = [
-    ["Version", versionOf(object)],
+    ["Chart", spec?.chartName],
+    ["Version", describeVersion(object)],
+    ["Helm release", spec?.releaseName && `${spec.namespace}/${spec.releaseName}`],
     ["Failure domain", locateMachine(object)],
     ["Node", status?.nodeRef?.name],
     ["Addresses", [...new Set(status?.addresses?.map((found) => found.address ?? found))].join("\n")],

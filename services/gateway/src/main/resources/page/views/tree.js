@@ -1,7 +1,7 @@
 // Draws the objects of a cluster as a tree.
 import { repeat } from "../lit/directives/repeat.js";
 import { html, nothing } from "../lit/lit-html.js";
-import { versionOf } from "../model/objects.js";
+import { describeVersion, isAddon } from "../model/objects.js";
 import { partsOf } from "../model/parts.js";
 import { cause, count } from "../model/words.js";
 import { icon, since } from "./marks.js";
@@ -44,6 +44,7 @@ export class TreeView {
     };
     const foldByKey = (event) => /^Arrow(Left|Right)$/.test(event.key) && !event.altKey && fold(event.key === "ArrowRight");
     const line = note(node, context.objects);
+    const [kind, name] = isAddon(object) ? ["Add-on", object.spec.chartName] : [object.kind, object.metadata.name];
     return html`<li>
       <div class="node ${key === context.selected ? "selected" : ""}" data-object=${key} data-tone=${state.tone}>
         ${children.length > 0
@@ -52,11 +53,11 @@ export class TreeView {
         ${icon(state.tone)}
         <span class="what">
           <a data-step href=${linkWith({ object: key })} aria-expanded=${children.length > 0 ? open : nothing} @keydown=${foldByKey}>
-            <span class="kind">${object.kind}</span> ${object.metadata.name}</a>
+            <span class="kind">${kind}</span> ${name}</a>
           <span class="note">${line}</span>
         </span>
         <span class="state ${state.tone}">${state.title}</span>
-        <span class="size">${size(object) || versionOf(object)}</span>
+        <span class="size">${size(object) || describeVersion(object)}</span>
         <span class="age">${since(state.since, context.now)}</span>
       </div>
       ${open && children.length > 0 ? this.#children(node, context) : nothing}

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
  * @param infrastructure the object of infrastructureRef, if it exists
  * @param controlPlane the object of controlPlaneRef, if it exists
  * @param referenced infrastructure machines and bootstrap configurations of the machines and pools,
- *     attached kinds and address claims
+ *     attached kinds, address claims and Helm releases
  * @param resourceSets names of the ClusterResourceSets bound to the cluster
  */
 public record ClusterObjects(
@@ -103,7 +104,7 @@ public record ClusterObjects(
                       .map(type -> api.list(CORE, "MachinePool", namespace, selector).items())
                       .orElse(List.of()));
       var sets = reads.start(() -> api.list(CORE, "MachineSet", namespace, selector).items());
-      var resourceSets = reads.start(() -> resourceSets(api, namespace, name));
+      var resourceSets = reads.start(() -> readIfAllowed(() -> resourceSets(api, namespace, name)));
       var attached = reads.start(() -> listAttached(api, namespace, selector, cluster));
       List<ObjectNode> theirs = Reads.result(machines);
       List<JsonNode> specs = new ArrayList<>();
@@ -123,6 +124,27 @@ public record ClusterObjects(
               referenced,
               Reads.result(resourceSets)));
     }
+  }
+
+  /** Adds the cluster's Helm releases, if the user may list them. */
+  public ClusterObjects withAddons(ApiClient api) {
+    List<ObjectNode> all = new ArrayList<>(referenced);
+    all.addAll(
+        listIfAllowed(
+            api,
+            api.typeInGroup(Groups.ADDONS, Addons.KIND),
+            cluster.at("/metadata/namespace").asText(),
+            selector(Rows.name(cluster))));
+    return new ClusterObjects(
+        cluster,
+        infrastructure,
+        controlPlane,
+        machineDeployments,
+        machinePools,
+        machineSets,
+        machines,
+        all,
+        resourceSets);
   }
 
   /** Sorts the objects of a past moment; empty when the Cluster is not among them. */
@@ -210,10 +232,17 @@ public record ClusterObjects(
 
   static List<ObjectNode> listIfAllowed(
       ApiClient api, Optional<ResourceType> type, String namespace, String selector) {
+    return readIfAllowed(
+        () ->
+            type.map(
+                    found ->
+                        api.list(found.apiVersion(), found.kind(), namespace, selector).items())
+                .orElse(List.of()));
+  }
+
+  private static <T> List<T> readIfAllowed(Supplier<List<T>> read) {
     try {
-      return type.map(
-              found -> api.list(found.apiVersion(), found.kind(), namespace, selector).items())
-          .orElse(List.of());
+      return read.get();
     } catch (ApiFailure refused) {
       // A role or a service that is older than these kinds still shows the rest of the cluster.
       if (refused.code() == 403 || refused.code() == 404) {

@@ -41,7 +41,7 @@ public final class ClusterTree {
   private final ConditionFilter filter;
   private final Set<String> placed = new HashSet<>();
 
-  private ClusterTree(ClusterObjects objects, TreeOptions options) {
+  ClusterTree(ClusterObjects objects, TreeOptions options) {
     this.objects = objects;
     this.options = options;
     this.machinesByOwner = byController(objects.machines());
@@ -57,7 +57,7 @@ public final class ClusterTree {
 
   /** The lines to print, the heading first. */
   public static List<String> render(ClusterObjects objects, TreeOptions options, Instant now) {
-    TreeNode root = Echoes.remove(of(objects, options));
+    TreeNode root = Echoes.remove(new ClusterTree(objects, options).root(Addons.of(objects)));
     List<String> lines = TreeLayout.lines(root, options.color(), now);
     int columns = options.columns();
     return columns == 0 || lines.stream().allMatch(line -> Ansi.width(line) <= columns)
@@ -65,11 +65,12 @@ public final class ClusterTree {
         : CompactLayout.lines(root, columns, options.color(), now);
   }
 
+  /** The tree without the add-ons. */
   public static TreeNode of(ClusterObjects objects, TreeOptions options) {
-    return new ClusterTree(objects, options).root();
+    return new ClusterTree(objects, options).root(List.of());
   }
 
-  private TreeNode root() {
+  private TreeNode root(List<ObjectNode> addons) {
     List<TreeNode> children = new ArrayList<>();
     objects
         .infrastructure()
@@ -82,7 +83,15 @@ public final class ClusterTree {
     }
     workers().ifPresent(children::add);
     addressClaims().ifPresent(children::add);
-    return node(objects.cluster(), false, sorted(children));
+    List<TreeNode> all = sorted(children);
+    if (!addons.isEmpty()) {
+      all.add(TreeNode.virtual("Add-ons", sorted(addons.stream().map(this::leaf).toList())));
+    }
+    return node(objects.cluster(), false, all);
+  }
+
+  TreeNode leaf(ObjectNode object) {
+    return node(object, false, List.of());
   }
 
   private TreeNode controlPlane(ObjectNode controlPlane) {

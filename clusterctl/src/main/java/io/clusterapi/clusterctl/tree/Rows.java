@@ -25,6 +25,10 @@ final class Rows {
 
   /** {@code Kind namespace/name, version}. */
   static String label(ObjectNode object) {
+    if (object.path("kind").asText().equals(Addons.KIND)) {
+      // Its generated name is long, and says less than the chart.
+      return Addons.describeChart(object);
+    }
     String namespace = object.path("metadata").path("namespace").asText("");
     String name = namespace.isEmpty() ? name(object) : namespace + "/" + name(object);
     String version = version(object);

@@ -49,7 +49,7 @@ public final class TreeDocument {
     return document;
   }
 
-  private static void text(ObjectNode document, String field, String value) {
+  static void text(ObjectNode document, String field, String value) {
     if (value != null && !value.isEmpty()) {
       document.put(field, value);
     }

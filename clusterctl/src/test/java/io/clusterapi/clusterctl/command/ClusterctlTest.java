@@ -3,10 +3,12 @@ package io.clusterapi.clusterctl.command;
 import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.FakeApi;
 import io.clusterapi.clusterctl.TestObjects;
 import io.clusterapi.embedded.test.Background;
+import io.clusterapi.model.Mapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -57,6 +59,28 @@ class ClusterctlTest extends CommandTest {
               text: 'Waiting for nothing: the cluster is as declared'
               need: Nothing
             """);
+  }
+
+  @Test
+  void describesTheAddonsThatTheUserMayList() throws IOException {
+    putReadyCluster();
+    server.served.put(
+        "addons.cluster.x-k8s.io/v1alpha1", List.of("HelmReleaseProxy:helmreleaseproxies:true"));
+    TestObjects.read("addons.yaml").forEach(server::put);
+
+    assertThat(run("describe", "cluster", "demo")).isZero();
+    assertThat(out.toString()).isEqualTo(TestObjects.golden("describe-addons.txt", out.toString()));
+
+    run("describe", "cluster", "demo", "-o", "json");
+    JsonNode document = Mapper.json().readTree(out.toString());
+    assertThat(document.has("children")).isFalse();
+    assertThat(document.path("addons"))
+        .map(addon -> addon.path("version").asText() + "/" + addon.path("desiredVersion").asText())
+        .containsExactly("1.36.0/1.36.0", "1.18.0/1.19.0", "/3.8.1");
+
+    server.forbidden = request -> request.contains("/addons.cluster.x-k8s.io/");
+    assertThat(run("describe", "cluster", "demo")).isZero();
+    assertThat(out.toString()).contains("Cluster team/demo").doesNotContain("Add-ons");
   }
 
   @Test

@@ -12,6 +12,7 @@ import io.clusterapi.clusterctl.history.HistoryClient;
 import io.clusterapi.clusterctl.history.Timeline;
 import io.clusterapi.clusterctl.topology.ApiObjects;
 import io.clusterapi.clusterctl.topology.Explanation;
+import io.clusterapi.clusterctl.tree.Addons;
 import io.clusterapi.clusterctl.tree.ClusterObjects;
 import io.clusterapi.clusterctl.tree.ClusterTree;
 import io.clusterapi.clusterctl.tree.Safeguards;
@@ -166,7 +167,7 @@ final class DescribeCluster implements Callable<Integer> {
       return follow(api, namespace, objects);
     }
     Instant now = terminal.clock().instant();
-    print(objects, objects.findWait(api, now), Safeguards.fetch(api, objects), now);
+    print(objects.withAddons(api), objects.findWait(api, now), Safeguards.fetch(api, objects), now);
     return code(objects);
   }
 
@@ -199,7 +200,8 @@ final class DescribeCluster implements Callable<Integer> {
       while (true) {
         Instant now = terminal.clock().instant();
         List<String> lines =
-            render(shown, shown.findWait(api, now), Safeguards.fetch(api, shown), now);
+            render(
+                shown.withAddons(api), shown.findWait(api, now), Safeguards.fetch(api, shown), now);
         if (terminal.interactive()) {
           List<String> fitting = terminal.fitting(lines);
           terminal.redraw(drawn, fitting);
@@ -247,6 +249,7 @@ final class DescribeCluster implements Callable<Integer> {
       render(objects, wait, safeguards, now).forEach(terminal.out()::println);
     } else {
       ObjectNode document = TreeDocument.of(ClusterTree.of(objects, options()));
+      Addons.addTo(document, objects, options());
       document.set("waiting", Mapper.valueToTree(wait));
       printData(document.setAll(safeguards.document()));
     }
