@@ -10,6 +10,7 @@ import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Instant;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -17,8 +18,8 @@ import java.util.stream.Collectors;
 final class ToyCloud {
   private static final String KEY =
       "OAuth oauth_signature_method=\"PLAINTEXT\", oauth_consumer_key=\"simulated-consumer\","
-          + " oauth_token=\"simulated-token\", oauth_signature=\"%26simulated-secret\","
-          + " oauth_nonce=\"1\", oauth_timestamp=\"1\"";
+          + " oauth_token=\"simulated-token\", oauth_signature=\"%%26simulated-secret\","
+          + " oauth_nonce=\"1\", oauth_timestamp=\"%d\"";
 
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -37,7 +38,7 @@ final class ToyCloud {
     HttpResponse<String> answer =
         http.send(
             HttpRequest.newBuilder(simulator.resolve("/MAAS/api/2.0/" + path))
-                .header("Authorization", KEY)
+                .header("Authorization", KEY.formatted(Instant.now().getEpochSecond()))
                 .header("Content-Type", "application/x-www-form-urlencoded")
                 .method(method, HttpRequest.BodyPublishers.ofString(body))
                 .build(),

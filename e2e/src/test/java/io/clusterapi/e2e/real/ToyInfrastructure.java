@@ -94,10 +94,11 @@ final class ToyInfrastructure {
     servers.put(uid, server);
     uses.merge(server.path("system_id").asText(), 1, Integer::sum);
     started.put(uid, name(machine));
-    JsonNode deployed =
-        cloud.call(
-            "POST", path(server, "deploy"), Map.of("distro_series", image, "user_data", data));
+
+    cloud.call("POST", path(server, "deploy"), Map.of("distro_series", image, "user_data", data));
     if (object.at("/metadata/labels").has("cluster.x-k8s.io/control-plane")) {
+      JsonNode deployed =
+          cloud.call("GET", "machines/" + server.path("system_id").asText() + "/", Map.of());
       apiServerAddresses.put(uid, deployed.at("/ip_addresses/0").asText());
       publishAddresses(object);
     }

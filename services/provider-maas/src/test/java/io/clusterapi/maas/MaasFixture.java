@@ -42,6 +42,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -98,6 +99,10 @@ final class MaasFixture implements ProviderFixture {
   /** The client of the latest process. */
   MaasClient client() {
     return client;
+  }
+
+  void useKey(String apiKey) {
+    key = apiKey;
   }
 
   /** ProviderIDs by Node name. */
@@ -282,8 +287,8 @@ final class MaasFixture implements ProviderFixture {
                 "Authorization",
                 ("OAuth oauth_signature_method=\"PLAINTEXT\", oauth_consumer_key=\"%s\","
                         + " oauth_token=\"%s\", oauth_signature=\"%%26%s\", oauth_nonce=\"1\","
-                        + " oauth_timestamp=\"1\"")
-                    .formatted(key[0], key[1], key[2]))
+                        + " oauth_timestamp=\"%d\"")
+                    .formatted(key[0], key[1], key[2], Instant.now().getEpochSecond()))
             .method(method, HttpRequest.BodyPublishers.ofString(body))
             .build();
     try {

@@ -91,6 +91,7 @@ final class DnsResources {
   JsonNode delete(Call call) {
     Resource gone = call.require(TYPE);
     call.transaction().delete(gone.key());
+    Addresses.releaseUnshared(call.transaction(), gone);
     Call.record(
         call.transaction(), LedgerEntry.DELETE, TYPE, gone.id(), gone.text("fqdn"), Map.of());
     return JsonNodeFactory.instance.textNode("");
@@ -139,7 +140,7 @@ final class DnsResources {
               if (!ADDRESS.matcher(address).matches()) {
                 throw MaasError.field("ip_addresses", "Enter a valid IPv4 or IPv6 address.");
               }
-              addresses.add(object("ip", address));
+              addresses.add(Addresses.link(call, address));
             }
           }
         });

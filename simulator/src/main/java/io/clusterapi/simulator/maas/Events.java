@@ -17,9 +17,15 @@ final class Events {
   }
 
   JsonNode query(Call call) {
-    Resource machine =
-        new Call(call.user(), call.form(), call.form().text("id"), call.view())
-            .require(Inventory.MACHINE);
+    ArrayNode events =
+        call.view()
+            .find(Inventory.SCOPE, Inventory.MACHINE, call.form().text("id"))
+            .map(this::list)
+            .orElse(array());
+    return object("count", events.size(), "events", events);
+  }
+
+  private ArrayNode list(Resource machine) {
     Status status = Status.of(machine);
     ArrayNode events = array();
     if (status == Status.FAILED_DEPLOYMENT) {
@@ -38,7 +44,7 @@ final class Events {
     if (machine.hidden().path("deployments").asInt() > 0) {
       events.add(event(machine, "INFO", "Deploying", ""));
     }
-    return object("count", events.size(), "events", events);
+    return events;
   }
 
   private static JsonNode event(Resource machine, String level, String type, String description) {

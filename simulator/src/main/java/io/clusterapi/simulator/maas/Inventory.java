@@ -7,9 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.simulator.cloud.Scope;
 import io.clusterapi.simulator.cloud.World;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What the simulated MAAS has from the start: zones, pools, tags, domains, images, machines. */
@@ -58,29 +56,9 @@ final class Inventory {
     return List.copyOf(images);
   }
 
-  /** The names of all images. A custom image has no system in its name. */
+  /** The names of the preinstalled images. A custom image has no system in its name. */
   static List<String> bootResources() {
     return Stream.concat(SYSTEMS.stream(), IMAGES.stream()).toList();
-  }
-
-  /**
-   * The image that MAAS deploys for a series: the first of any system that has it, else the last
-   * that begins so. It does not complete Ubuntu's series.
-   */
-  static Optional<String> image(String asked) {
-    String wanted = asked.replaceFirst("^custom/", "");
-    return bootResources().stream()
-        .filter(image -> series(image).equals(wanted))
-        .findFirst()
-        .or(
-            () ->
-                bootResources().stream()
-                    .filter(
-                        image ->
-                            !wanted.isEmpty()
-                                && !system(image).equals("ubuntu")
-                                && series(image).startsWith(wanted))
-                    .max(Comparator.comparing(Inventory::series)));
   }
 
   static String system(String image) {
@@ -185,7 +163,7 @@ final class Inventory {
     return id.toString();
   }
 
-  /** The address a machine gets whenever it is deployed. */
+  /** The address that a deployed machine gets, unless it is reserved. */
   static String address(String hostname) {
     int number = Integer.parseInt(hostname.substring("node-".length()));
     return "10.31." + number / 250 + "." + (number % 250 + 1);

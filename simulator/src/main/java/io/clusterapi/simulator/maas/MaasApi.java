@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
 /** Answers MAAS' REST 2.0 on the wire, with the faults that are in force. */
 final class MaasApi implements CloudApi {
   private static final String ROOT = "/MAAS/api/2.0/";
-  private static final Pattern PATH = Pattern.compile("([a-z-]+)/(?:([A-Za-z0-9]+)/)?");
+  private static final Pattern PATH = Pattern.compile("([a-z-]+)/(?:([\\w-]+)/(?:upload/\\d+/)?)?");
 
   /**
    * An operation of the API.
@@ -73,7 +73,7 @@ final class MaasApi implements CloudApi {
     Operation operation;
     Call call;
     try {
-      String user = Users.of(request.header("Authorization"), faults);
+      String user = Users.of(request.header("Authorization"), faults, world.clock().instant());
       Matcher path = PATH.matcher(request.path().replaceFirst("^" + ROOT, ""));
       if (!request.path().startsWith(ROOT) || !path.matches()) {
         // Without the slash at the end MAAS redirects, which loses the body of a POST.
@@ -129,32 +129,46 @@ final class MaasApi implements CloudApi {
       case "GET machines" -> read("ListMachines", Machines::list);
       case "POST machines allocate" -> write("AllocateMachine", 200, allocation::allocate);
       case "GET machines/" -> read("ReadMachine", Machines::read);
-      case "PUT machines/" -> write("UpdateMachine", 200, Machines::update);
-      case "POST machines/ set_owner_data" -> write("SetOwnerData", 200, Machines::setOwnerData);
+      case "PUT machines/" -> administer("UpdateMachine", 200, Machines::update);
+      case "POST machines/ set_owner_data", "POST machines/ set_workload_annotations" ->
+          write("SetOwnerData", 200, Machines::setOwnerData);
       case "POST machines/ deploy" -> write("DeployMachine", 200, machines::deploy);
       case "POST machines/ release" -> write("ReleaseMachine", 200, machines::release);
       case "POST machines/ mark_broken" -> write("MarkBroken", 200, machines::markBroken);
-      case "POST machines/ mark_fixed" -> write("MarkFixed", 200, Machines::markFixed);
+      case "POST machines/ mark_fixed" -> administer("MarkFixed", 200, Machines::markFixed);
       case "POST machines/ power_on" -> write("PowerOn", 200, call -> machines.power(call, true));
       case "POST machines/ power_off" ->
           write("PowerOff", 200, call -> machines.power(call, false));
+      case "POST machines/ lock" -> write("Lock", 200, call -> Machines.lock(call, true));
+      case "POST machines/ unlock" -> write("Unlock", 200, call -> Machines.lock(call, false));
+      case "POST machines/ rescue_mode" ->
+          administer("EnterRescueMode", 200, call -> machines.rescue(call, true));
+      case "POST machines/ exit_rescue_mode" ->
+          administer("ExitRescueMode", 200, call -> machines.rescue(call, false));
+      case "GET users whoami" -> read("ReadUser", call -> Users.describe(call.user()));
+      case "POST ipaddresses release" -> write("ReleaseAddress", 204, Addresses::release);
       case "GET dnsresources" -> read("ListDnsResources", DnsResources::list);
-      case "POST dnsresources" -> write("CreateDnsResource", 200, names::create);
+      case "POST dnsresources" -> administer("CreateDnsResource", 200, names::create);
       case "GET dnsresources/" -> read("ReadDnsResource", DnsResources::read);
-      case "PUT dnsresources/" -> write("UpdateDnsResource", 200, names::update);
-      case "DELETE dnsresources/" -> write("DeleteDnsResource", 204, names::delete);
-      case "POST dnsresourcerecords" -> write("CreateDnsResourceRecord", 200, names::createRecord);
+      case "PUT dnsresources/" -> administer("UpdateDnsResource", 200, names::update);
+      case "DELETE dnsresources/" -> administer("DeleteDnsResource", 204, names::delete);
+      case "POST dnsresourcerecords" ->
+          administer("CreateDnsResourceRecord", 200, names::createRecord);
       case "GET events query" -> read("ListEvents", events::query);
       case "GET zones" -> read("ListZones", call -> named(Inventory.ZONES));
       case "GET resourcepools" -> read("ListResourcePools", call -> named(Inventory.POOLS));
       case "GET domains" -> read("ListDomains", call -> named(Inventory.DOMAINS));
-      case "GET tags" -> read("ListTags", call -> named(Inventory.TAGS));
-      case "GET boot-resources" ->
-          read("ListBootResources", call -> named(Inventory.bootResources()));
+      case "GET tags" -> read("ListTags", call -> named(Tags.names(call.view())));
+      case "POST tags" -> administer("CreateTag", 200, Tags::create);
+      case "POST tags/ update_nodes" -> administer("TagMachines", 200, Tags::addToMachines);
+      case "GET boot-resources" -> read("ListBootResources", BootResources::list);
+      case "GET boot-resources/" -> read("ReadBootResource", BootResources::read);
+      case "POST boot-resources" -> administer("CreateBootResource", 201, BootResources::create);
+      case "PUT boot-resources/" -> administer("UploadBootResource", 200, BootResources::upload);
       case "GET pods" -> read("ListVmHosts", VmHosts::list);
-      case "POST pods" -> write("CreateVmHost", 200, VmHosts::create);
+      case "POST pods" -> administer("CreateVmHost", 200, VmHosts::create);
       case "GET version" ->
-          read("ReadVersion", call -> object("version", "3.5.0", "capabilities", array()));
+          read("ReadVersion", call -> object("version", "3.7.3", "capabilities", array()));
       default -> throw new MaasError(op.isEmpty() ? 405 : 400, "Unrecognised signature: " + key);
     };
   }
@@ -165,6 +179,18 @@ final class MaasApi implements CloudApi {
 
   private static Operation write(String name, int status, Function<Call, JsonNode> act) {
     return new Operation(name, false, status, act);
+  }
+
+  private static Operation administer(String name, int status, Function<Call, JsonNode> act) {
+    return write(
+        name,
+        status,
+        call -> {
+          if (!Users.isAdministrator(call.user())) {
+            throw new MaasError(403, "This method is reserved for admin users.");
+          }
+          return act.apply(call);
+        });
   }
 
   private static JsonNode named(List<String> names) {

@@ -22,8 +22,11 @@ public final class MaasCloud implements SimulatedCloud {
   /** The API key its user has; {@code consumer:token:secret}. */
   public static final String API_KEY = Users.KEY;
 
-  /** The API key of another user, whose machines are foreign. */
+  /** The API key of an ordinary user, whose machines are foreign. */
   public static final String FOREIGN_API_KEY = Users.FOREIGN_KEY;
+
+  /** The API key of another administrator. */
+  public static final String OPERATOR_API_KEY = Users.OPERATOR_KEY;
 
   private final World world;
   private final MaasSettings settings;

@@ -21,6 +21,11 @@ final class MaasError extends RuntimeException {
     return new MaasError(404, "Not Found");
   }
 
+  /** MAAS gives no reason. */
+  static MaasError forbidden() {
+    return new MaasError(403, "");
+  }
+
   int status() {
     return status;
   }

@@ -51,10 +51,12 @@ final class MachineLife {
     boolean faulty =
         Documents.items(machine.shown().path("tag_names"))
             .anyMatch(tag -> tag.asText().equals(Inventory.FAULTY));
-    if (faulty) {
+    if (faulty || machine.hidden().path("incompleteImage").asBoolean()) {
       transaction.put(
-          Machines.set(machine, Status.FAILED_DEPLOYMENT, "Installation failed: no disk answers")
-              .with(shown -> shown.put("power_state", "off")));
+          Machines.set(
+              machine,
+              Status.FAILED_DEPLOYMENT,
+              "Installation failed: " + (faulty ? "no disk answers" : "the image is incomplete")));
       return;
     }
     Resource deployed = transaction.put(Machines.set(machine, Status.DEPLOYED, "Deployed"));
@@ -62,7 +64,7 @@ final class MachineLife {
   }
 
   Resource release(Transaction transaction, Resource machine, boolean erase) {
-    if (settings.releaseDelay().isZero() && !erase) {
+    if (Status.of(machine) == Status.BROKEN || (settings.releaseDelay().isZero() && !erase)) {
       return end(transaction, machine, Status.READY, "");
     }
     Resource going =
@@ -81,27 +83,30 @@ final class MachineLife {
     }
   }
 
-  /**
-   * Takes the machine from its owner and out of use. Its owner data stay, as MAAS leaves them on a
-   * machine that is on when it is marked.
-   */
+  /** Takes the machine out of use. If it is on, MAAS leaves its owner and owner data. */
   Resource breakDown(Transaction transaction, Resource machine, String why) {
     Resource broken =
         end(transaction, machine, Status.BROKEN, why.isEmpty() ? "Marked broken" : why);
+    if (machine.text("power_state").equals("off")) {
+      return broken;
+    }
     return transaction.put(
-        broken.with(shown -> shown.set("owner_data", machine.shown().path("owner_data"))));
+        broken
+            .with(
+                shown ->
+                    shown
+                        .put("owner", machine.text("owner"))
+                        .set("owner_data", machine.shown().path("owner_data")))
+            .withHidden(
+                hidden ->
+                    hidden.put(Machines.WAS_DEPLOYED, Status.of(machine) == Status.DEPLOYED)));
   }
 
   private Resource end(Transaction transaction, Resource machine, Status status, String message) {
     Resource ended = transaction.put(Machines.cleared(machine, status, message));
-    if (!machine.text("owner").isEmpty()) {
-      Call.record(
-          transaction,
-          LedgerEntry.DELETE,
-          Inventory.MACHINE,
-          machine.id(),
-          machine.text("hostname"),
-          Allocation.ledgerTags(machine));
+    Addresses.unassign(transaction, machine);
+    if (Allocation.isInUse(machine)) {
+      Allocation.record(transaction, LedgerEntry.DELETE, machine);
     }
     transaction.afterCommit(() -> registry.destroy(system(machine)));
     return ended;
@@ -179,6 +184,7 @@ final class MachineLife {
             registry.register(machine(machine));
           }
         }
+        case RESCUE_MODE -> registry.register(machine(machine));
         default -> {
           // nothing runs on it
         }

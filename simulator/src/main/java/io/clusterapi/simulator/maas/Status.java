@@ -12,7 +12,8 @@ enum Status {
   ALLOCATED(10, "Allocated"),
   FAILED_DEPLOYMENT(11, "Failed deployment"),
   RELEASING(12, "Releasing"),
-  DISK_ERASING(14, "Disk erasing");
+  DISK_ERASING(14, "Disk erasing"),
+  RESCUE_MODE(16, "Rescue mode");
 
   private final int code;
   private final String text;

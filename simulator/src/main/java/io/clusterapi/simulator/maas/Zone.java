@@ -31,7 +31,12 @@ final class Zone implements NameSource {
     String name = asked.toLowerCase(Locale.ROOT);
     for (Resource resource : world.everywhere(MaasCloud.CLOUD, DnsResources.TYPE)) {
       if (resource.text("fqdn").equals(name)) {
-        boolean empty = resource.shown().path("ip_addresses").isEmpty();
+        boolean empty =
+            resource
+                .shown()
+                .path("ip_addresses")
+                .valueStream()
+                .noneMatch(address -> address.hasNonNull("ip"));
         return Optional.of(
             new Answer(
                 empty ? List.of() : List.of(resource.secret(DnsResources.FRONT)),

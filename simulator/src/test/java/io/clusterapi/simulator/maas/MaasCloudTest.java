@@ -3,15 +3,21 @@ package io.clusterapi.simulator.maas;
 import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterapi.simulator.RecordingKubeadm;
 import io.clusterapi.simulator.Simulator;
 import io.clusterapi.simulator.SimulatorSettings;
 import io.clusterapi.simulator.cloud.LedgerEntry;
 import io.vertx.core.Vertx;
 import io.vertx.core.dns.DnsClient;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -217,5 +223,69 @@ class MaasCloudTest {
     assertThat(status(id)).isEqualTo("Deployed");
     await().until(() -> simulator.machines().isRunning(id + "-1"));
     assertThat(live()).containsExactly(id);
+  }
+
+  /** Deployments and releases take no time here, so the states of machines are not compared. */
+  @Test
+  void theRequestsThatWereSentToARealMaasGetItsAnswers() throws IOException {
+    Path file =
+        Path.of(System.getProperty("capi.root", ".."))
+            .resolve("../shared/recordings/maas/side-by-side.jsonl");
+    assumeTrue(Files.exists(file), "the recordings of MAAS are not at " + file);
+    String recorded =
+        Files.readString(file)
+            .replace("wq3snr", Inventory.systemId(11))
+            .replace("10.31.0.213", Inventory.address("node-012"));
+    List<JsonNode> exchanges =
+        new ObjectMapper().readerFor(JsonNode.class).<JsonNode>readValues(recorded).readAll();
+    assertThat(exchanges).filteredOn(exchange -> exchange.has("simulator")).hasSize(44);
+
+    for (JsonNode exchange : exchanges) {
+      String note = exchange.path("note").asText();
+      JsonNode request = exchange.path("request");
+      MaasRest.Answer answer =
+          sender(exchange.path("user").asText(), note)
+              .call(
+                  request.path("method").asText(),
+                  request.path("path").asText(),
+                  request
+                      .path("form")
+                      .valueStream()
+                      .flatMap(JsonNode::valueStream)
+                      .map(JsonNode::asText)
+                      .toArray(String[]::new));
+
+      assertThat(answer.status()).as(note).isEqualTo(exchange.at("/answer/status").asInt());
+      JsonNode real = exchange.at("/answer/json");
+      if (real.has("resource_records")) {
+        assertThat(addressRecords(answer.json())).as(note).isEqualTo(addressRecords(real));
+      } else if (real.has("system_id") && !real.path("status_name").asText().equals("Releasing")) {
+        assertThat(answer.json().path("owner")).as(note).isEqualTo(real.path("owner"));
+        assertThat(answer.json().path("locked")).as(note).isEqualTo(real.path("locked"));
+      }
+    }
+    assertThat(live())
+        .as("the address that was removed from the name stays reserved")
+        .containsExactly("10.31.0.99");
+  }
+
+  private MaasRest sender(String user, String note) {
+    String key =
+        switch (user) {
+          case "capi" -> MaasCloud.API_KEY;
+          case "operator" -> MaasCloud.OPERATOR_API_KEY;
+          case "plain" -> MaasCloud.FOREIGN_API_KEY;
+          // The note ends with the part of the key that is wrong.
+          default -> MaasCloud.API_KEY.replace(note.substring(note.indexOf(' ') + 1), "wrong");
+        };
+    return new MaasRest(
+        simulator.uri(), key, Duration.ofMinutes(note.equals("clock 10 minutes behind") ? 10 : 0));
+  }
+
+  private static List<String> addressRecords(JsonNode name) {
+    return name.path("ip_addresses")
+        .valueStream()
+        .map(entry -> entry.path("ip") + " " + entry.path("alloc_type"))
+        .toList();
   }
 }

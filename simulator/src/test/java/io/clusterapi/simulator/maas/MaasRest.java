@@ -10,17 +10,25 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.UUID;
 
 /** Calls MAAS as any client does. */
 final class MaasRest {
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final HttpClient http = HttpClient.newHttpClient();
+  private static final HttpClient HTTP = HttpClient.newHttpClient();
   private final URI root;
   private final String key;
+  private final Duration clockLag;
 
   MaasRest(URI simulator, String key) {
+    this(simulator, key, Duration.ZERO);
+  }
+
+  MaasRest(URI simulator, String key, Duration clockLag) {
+    this.clockLag = clockLag;
     this.root = simulator.resolve("/MAAS/api/2.0/");
     this.key = key;
   }
@@ -44,15 +52,17 @@ final class MaasRest {
   }
 
   Answer post(String path, String... namesAndValues) {
-    return send(
-        HttpRequest.newBuilder(root.resolve(path))
-            .POST(HttpRequest.BodyPublishers.ofString(form(namesAndValues))));
+    return call("POST", path, namesAndValues);
   }
 
   Answer put(String path, String... namesAndValues) {
+    return call("PUT", path, namesAndValues);
+  }
+
+  Answer call(String method, String path, String... namesAndValues) {
     return send(
         HttpRequest.newBuilder(root.resolve(path))
-            .PUT(HttpRequest.BodyPublishers.ofString(form(namesAndValues))));
+            .method(method, HttpRequest.BodyPublishers.ofString(form(namesAndValues))));
   }
 
   private static String form(String... namesAndValues) {
@@ -72,12 +82,13 @@ final class MaasRest {
           "OAuth oauth_version=\"1.0\", oauth_signature_method=\"PLAINTEXT\","
               + " oauth_consumer_key=\"%s\", oauth_token=\"%s\", oauth_signature=\"%%26%s\","
                   .formatted(parts[0], parts[1], parts[2])
-              + " oauth_nonce=\"%s\", oauth_timestamp=\"1\"".formatted(UUID.randomUUID()));
+              + " oauth_nonce=\"%s\", oauth_timestamp=\"%d\""
+                  .formatted(UUID.randomUUID(), Instant.now().minus(clockLag).getEpochSecond()));
     }
     request.header("Content-Type", "application/x-www-form-urlencoded");
     try {
       HttpResponse<String> response =
-          http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+          HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString());
       return new Answer(response.statusCode(), response.body());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
