@@ -18,7 +18,7 @@ class MaasCheckTest extends CheckContract<MaasFixture> {
   private static final String SPEC = KIND + " spec.template.spec";
 
   MaasCheckTest() {
-    super(new MaasFixture(), "maas:List.*");
+    super(new MaasFixture(), "maas:(List|Read).*");
   }
 
   @Override
@@ -50,5 +50,46 @@ class MaasCheckTest extends CheckContract<MaasFixture> {
     ProviderRun run = provisioned(MaasFixture.cluster(), large);
     run.provision("w-0", false, "");
     run.until("the composed machine is provisioned", () -> run.provisioned("w-0"));
+  }
+
+  @Test
+  void anUnavailableImageFailsAndSimilarOnesAreListed() {
+    post("boot-resources/", "name=ubuntu-2204-kube-v1.35.7&architecture=arm64/generic");
+    String patch = "image: ubuntu-2204-kube-v1.35.7";
+    assertFailed(check(KIND, patch), SPEC + ".image", "incomplete");
+    assertFailed(
+        check(KIND, "image: ubuntu-2204-kube-v1.35.8"),
+        SPEC + ".image",
+        "found none. Available images include ubuntu-2204-kube-v1.35.10, ");
+
+    fixture.send(
+        cloud.simulator().uri(),
+        MaasCloud.API_KEY,
+        "PUT",
+        "boot-resources/10000/upload/1/",
+        "content");
+    assertFailed(check(KIND, patch), SPEC, "architecture arm64, found 0");
+  }
+
+  @Test
+  void anUnknownTagIsNamedEvenWithAVmHost() {
+    post("pods/", "type=lxd");
+    assertFailed(check(KIND, "tags: [late]"), SPEC, "No such tag(s): 'late'");
+  }
+
+  @Test
+  void anOrdinaryUserPassesOnlyWithAnEndpointOfTheirOwn() {
+    fixture.useKey(MaasCloud.FOREIGN_API_KEY);
+    assertThat(check())
+        .singleElement()
+        .satisfies(
+            finding ->
+                assertThat(finding.found()).contains("someone-else is not an administrator"));
+    assertThat(check("MaasCluster", "controlPlaneEndpoint: {host: api.example.org, port: 443}"))
+        .isEmpty();
+  }
+
+  private void post(String path, String body) {
+    fixture.send(cloud.simulator().uri(), MaasCloud.API_KEY, "POST", path, body);
   }
 }

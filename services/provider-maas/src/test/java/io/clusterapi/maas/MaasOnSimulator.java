@@ -2,10 +2,13 @@ package io.clusterapi.maas;
 
 import io.clusterapi.model.infrastructure.maas.MaasCluster;
 import io.clusterapi.model.infrastructure.maas.MaasMachine;
+import io.clusterapi.model.infrastructure.maas.MaasMachineSpec;
+import io.clusterapi.model.infrastructure.maas.MaasMachineTemplate;
 import io.clusterapi.provider.contract.OnSimulator;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.simulator.maas.MaasCloud;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Common steps of tests with a simulated MAAS. */
 abstract class MaasOnSimulator extends OnSimulator<MaasFixture> {
@@ -52,5 +55,28 @@ abstract class MaasOnSimulator extends OnSimulator<MaasFixture> {
 
   String restAs(String apiKey, String method, String path, String... body) {
     return fixture.send(cloud.simulator().uri(), apiKey, method, path, String.join("&", body));
+  }
+
+  /** Requests the worker {@code w-0} from a changed template. */
+  ProviderRun requestWorker(Consumer<MaasMachineSpec> change) {
+    MaasMachineTemplate template = MaasFixture.template();
+    change.accept(template.getSpec().template.spec);
+    ProviderRun run = provisioned(MaasFixture.cluster(), template);
+    run.provision("w-0", false, "");
+    return run;
+  }
+
+  /** Returns the system ID. */
+  static String untilProvisioned(ProviderRun run, String name) {
+    run.until(name + " is provisioned", () -> run.provisioned(name));
+    return machine(run, name).getSpec().systemID;
+  }
+
+  void operate(String apiKey, String id, String operation, String... body) {
+    restAs(apiKey, "POST", "machines/" + id + "/?op=" + operation, body);
+  }
+
+  int calls(String action) {
+    return cloud.simulator().faults().calls().getOrDefault("maas:" + action, 0);
   }
 }

@@ -8,6 +8,8 @@ import io.clusterapi.model.infrastructure.maas.MaasMachine;
 import io.clusterapi.model.infrastructure.maas.MaasMachineTemplate;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.simulator.cloud.Fault;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -153,14 +155,14 @@ class MachinesOnSimulatorTest extends MaasOnSimulator {
   }
 
   @Test
-  void aMissingImageIsReportedAndTheHostKeptUntilTheDeletion() {
+  void aMissingImageIsReportedAndTakesNoHost() {
     MaasMachineTemplate template = MaasFixture.template();
     template.getSpec().template.spec.image = "custom/nothing";
     ProviderRun run = provisioned(MaasFixture.cluster(), template);
     run.provision("w-0", false, "");
-    untilSaid(run, "MachineDeployed", "custom/nothing", "distro_series");
+    untilSaid(run, "MachineDeployed", "spec.image: MAAS has no image nothing");
     assertThat(machine(run, "w-0").getStatus().failureReason).isNull();
-    assertThat(count("machine")).isEqualTo(1);
+    assertThat(made("machine")).isZero();
     run.deprovision("w-0");
     run.until("the machine is gone", () -> run.machines().isEmpty());
     assertThat(count("machine")).isZero();
@@ -200,6 +202,59 @@ class MachinesOnSimulatorTest extends MaasOnSimulator {
     untilSaid(run, "MachineDeployed", "not a valid distro_series");
     run.until("the machine is provisioned", () -> run.provisioned("w-0"));
     assertThat(made("machine")).as("machines taken").isEqualTo(1);
+    assertThat(List.of(calls("SetOwnerData"), calls("UpdateMachine")))
+        .as("a retry skips the finished steps")
+        .containsOnly(1);
+  }
+
+  @Test
+  void aMachineWaitsForItsUploadAndItsTagAndGetsTheArchitectureOfItsImage() {
+    String image =
+        "boot-resources/"
+            + new JsonObject(
+                    rest(
+                        "POST", "boot-resources/", "name=custom/new", "architecture=arm64/generic"))
+                .getInteger("id");
+    ProviderRun run =
+        requestWorker(
+            spec -> {
+              spec.image = "new";
+              spec.tags = List.of("late");
+            });
+    untilSaid(run, "spec.image", "incomplete");
+    rest("PUT", image + "/upload/1/", "content");
+    untilSaid(run, "No such tag(s): 'late'", "create");
+    assertThat(made("machine")).isZero();
+
+    String arm = systemId("node-002");
+    rest("PUT", "machines/" + arm + "/", "architecture=arm64/generic");
+    rest("POST", "tags/", "name=late");
+    rest("POST", "tags/late/?op=update_nodes", "add=" + systemId("node-001"), "add=" + arm);
+    assertThat(untilProvisioned(run, "w-0")).isEqualTo(arm);
+  }
+
+  private String systemId(String hostname) {
+    return new JsonArray(rest("GET", "machines/?hostname=" + hostname))
+        .getJsonObject(0)
+        .getString("system_id");
+  }
+
+  @Test
+  void aMaasWithoutWorkloadAnnotationsGetsOwnerData() {
+    faults(
+        new Fault(
+            "maas:SetOwnerData",
+            Fault.Kind.ERROR,
+            null,
+            0,
+            1,
+            0,
+            400,
+            "Unrecognised signature: method=POST op=set_workload_annotations",
+            null,
+            null));
+    String id = untilProvisioned(requestWorker(spec -> {}), "w-0");
+    assertThat(rest("GET", "machines/" + id + "/")).contains("capi-owner-uid");
   }
 
   private static Fault refusedDeployments(int count, String answer) {
@@ -213,7 +268,11 @@ class MachinesOnSimulatorTest extends MaasOnSimulator {
     template.getSpec().template.spec.minCPU = 400;
     ProviderRun run = provisioned(MaasFixture.cluster(), template);
     run.provision("w-0", false, "");
-    untilSaid(run, "MachineDeployed", "No available machine matches");
+    untilSaid(
+        run,
+        "MachineDeployed",
+        "No available machine matches",
+        "amd64 with 400 CPUs and 8192 MB, pool default");
     assertThat(Conditions.reason(machine(run, "w-0").getStatus().conditions, "MachineDeployed"))
         .isEqualTo("InsufficientCapacity");
     assertThat(run.snapshot().operations()).hasSize(1);

@@ -18,7 +18,6 @@ import io.clusterapi.provider.part.PartWatchRequest;
 import io.clusterapi.provider.part.Sighting;
 import io.clusterapi.provider.part.Sighting.Presence;
 import io.smallrye.mutiny.Uni;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,13 +32,12 @@ final class DnsNameDriver extends DescribedDriver {
   private static final String MARK = "capi.clusterapi.io/owner-uid=";
   private static final String OWNER = "owner";
 
-  /** As upstream: clients stop using a removed machine after this time. */
-  private static final int TTL_SECONDS = 10;
-
   private final MaasClient maas;
+  private final DnsAddresses addresses;
 
   DnsNameDriver(MaasClient maas) {
     this.maas = maas;
+    this.addresses = new DnsAddresses(maas);
   }
 
   @Override
@@ -136,35 +134,40 @@ final class DnsNameDriver extends DescribedDriver {
   @Override
   public Uni<PartOutcome> configure(PartTry attempt, String id) {
     Params.DnsName wanted = attempt.parameters(Params.DnsName.class);
-    String path = "dnsresources/" + id + "/";
-    return maas.get(attempt.account(), "Reading the name " + wanted.fqdn(), path, Form.NONE)
-        .flatMap(
-            found -> {
-              boolean same =
-                  addresses(found).equals(wanted.addresses())
-                      && found.path("address_ttl").asInt() == TTL_SECONDS;
-              // Upstream writes the addresses in every pass, and each write reloads all zones. So
-              // they are compared first.
-              return same
-                  ? Uni.createFrom().item(found)
-                  : maas.put(
-                      attempt.account(),
-                      "Pointing the name " + wanted.fqdn() + " to " + wanted.addresses(),
-                      path,
-                      Form.of("ip_addresses", String.join(" ", wanted.addresses()))
-                          .with("address_ttl", TTL_SECONDS));
-            })
+    return requireOurs(attempt, id)
+        .flatMap(found -> addresses.write(attempt.account(), found, wanted))
         .map(found -> PartOutcome.ready(id, attributes(found)));
   }
 
-  /** Deletes by identifier alone, since MAAS never reuses one. */
+  /** MAAS frees the name's reserved addresses with it. */
   @Override
   public Uni<PartOutcome> delete(PartTry attempt, String id) {
-    return maas.delete(
-            attempt.account(),
-            "Deleting the name of " + attempt.owner().name(),
-            "dnsresources/" + id + "/")
+    return requireOurs(attempt, id)
+        .chain(
+            () ->
+                maas.delete(
+                    attempt.account(),
+                    "Deleting the name of " + attempt.owner().name(),
+                    "dnsresources/" + id + "/"))
         .map(done -> PartOutcome.gone());
+  }
+
+  private Uni<JsonNode> requireOurs(PartTry attempt, String id) {
+    return maas.get(
+            attempt.account(),
+            "Reading the name of " + attempt.owner().name(),
+            "dnsresources/" + id + "/",
+            Form.NONE)
+        .invoke(
+            found -> {
+              if (!owners(found).contains(attempt.owner().mark())) {
+                throw MaasFailures.exception(
+                    Category.NOT_FOUND,
+                    "",
+                    "The name %s no longer has the TXT record %s: add it again in MAAS, or delete the name"
+                        .formatted(found.path("fqdn").asText(), MARK + attempt.owner().mark()));
+              }
+            });
   }
 
   @Override
@@ -212,14 +215,7 @@ final class DnsNameDriver extends DescribedDriver {
 
   static Map<String, String> attributes(JsonNode name) {
     return Map.of(
-        "fqdn", name.path("fqdn").asText(), "addresses", String.join(",", addresses(name)));
-  }
-
-  static List<String> addresses(JsonNode name) {
-    List<String> addresses = new ArrayList<>();
-    name.path("ip_addresses").forEach(address -> addresses.add(address.path("ip").asText()));
-    addresses.sort(null);
-    return addresses;
+        "fqdn", name.path("fqdn").asText(), "addresses", String.join(",", DnsAddresses.of(name)));
   }
 
   /** The TXT record that marks a name as the owner's. */

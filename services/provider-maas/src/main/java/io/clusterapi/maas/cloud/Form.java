@@ -23,7 +23,11 @@ final class Form {
   }
 
   static Form all(String name, Collection<String> values) {
-    Form form = NONE;
+    return NONE.withAll(name, values);
+  }
+
+  Form withAll(String name, Collection<String> values) {
+    Form form = this;
     for (String value : values) {
       form = form.with(name, value);
     }

@@ -6,22 +6,24 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** A machine in the JSON of MAAS. */
 record HostView(JsonNode json) {
   /**
-   * Key of the owner data that shows the machine's owner to everybody. MAAS removes them when it
-   * releases the machine.
+   * Key of the owner data with the UID of the MaasMachine. A release removes the owner data, but a
+   * repair does not: see {@link HostOwnership}.
    */
   static final String OWNER_UID = "capi-owner-uid";
 
   static final String ALLOCATED = "Allocated";
   static final String DEPLOYING = "Deploying";
   static final String DEPLOYED = "Deployed";
+  static final String BROKEN = "Broken";
   static final String FAILED = "Failed deployment";
   private static final Set<String> LEAVING = Set.of("Releasing", "Disk erasing");
-  private static final Set<String> FREE = Set.of("Ready", "Broken");
+  private static final Set<String> FREE = Set.of("Ready", BROKEN);
 
   String id() {
     return json.path("system_id").asText();
@@ -36,8 +38,8 @@ record HostView(JsonNode json) {
   }
 
   /**
-   * Whether a machine in this state has no owner, even if its owner data remain. MAAS keeps those
-   * of a machine that was on when it was marked broken.
+   * Whether a machine in this state is unused, even if its owner data remain. MAAS keeps those of a
+   * machine that was on when it was marked broken.
    */
   static boolean free(String state) {
     return FREE.contains(state);
@@ -47,8 +49,38 @@ record HostView(JsonNode json) {
     return json.path("power_state").asText().equals("off");
   }
 
-  /** UID of the object that owns the machine; empty if it is none of this provider's. */
-  String owner() {
+  /** Includes the states of entering and exiting it, and their failures. */
+  boolean inRescueMode() {
+    return state().matches("(?i).*rescue mode");
+  }
+
+  boolean locked() {
+    return json.path("locked").asBoolean();
+  }
+
+  boolean swapDisabled() {
+    return json.path("swap_size").asLong(-1) == 0;
+  }
+
+  /** The MAAS user to whom it is allocated; empty if there is none. */
+  String user() {
+    return json.path("owner").asText("");
+  }
+
+  /** Why this deployed machine must not be powered on, if there is a reason. */
+  Optional<String> findPowerOnObstacle() {
+    // MAAS' power_on replaces the user data, and the old bootstrap token has expired anyway.
+    if (json.path("ephemeral_deploy").asBoolean()) {
+      return Optional.of("it has lost its system because of spec.deployInMemory");
+    }
+    // Its disk still configures those addresses, which another machine may have by now.
+    return json.path("distro_series").asText("").isEmpty() && addresses().isEmpty()
+        ? Optional.of("MAAS freed its addresses when it was marked broken")
+        : Optional.empty();
+  }
+
+  /** The UID in the owner data; empty if there is none. */
+  String mark() {
     return json.path("owner_data").path(OWNER_UID).asText("");
   }
 
@@ -70,7 +102,7 @@ record HostView(JsonNode json) {
   // The address of the boot interface comes first. The API server of a host with several networks
   // is reached through it; another order could put the address of a storage network into DNS
   // (spectrocloud-public/cluster-api-provider-maas#385).
-  private List<String> addresses() {
+  List<String> addresses() {
     Set<String> addresses = new LinkedHashSet<>();
     json.path("boot_interface")
         .path("links")

@@ -1,6 +1,7 @@
 package io.clusterapi.maas.cloud;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -19,9 +20,10 @@ record Image(String system, String series) {
   }
 
   /**
-   * Why MAAS might deploy another image. It ignores the system, and takes the first image of any
-   * system with that series. Without one, it completes the series, except Ubuntu's: {@code v1.35.1}
-   * to {@code v1.35.10}. It also takes the name of a system for its last series.
+   * Why MAAS might deploy another image. The provider sends only the series, because MAAS ignores
+   * the system before 3.6. MAAS takes the first image of any system with that series. Without one,
+   * it completes the series, except Ubuntu's: {@code v1.35.1} to {@code v1.35.10}. It also takes
+   * the name of a system for its last series.
    *
    * @param all the images of MAAS
    */
@@ -31,7 +33,7 @@ record Image(String system, String series) {
     if (all.contains(this)) {
       return namesake.map(
           other ->
-              "MAAS chooses an image by its series alone, and may deploy %s in place of %s: remove one of them, or upload the image under a name of its own"
+              "The provider requests an image by its series alone, so MAAS may deploy %s in place of %s: remove one of them, or upload the image under a name of its own"
                   .formatted(other, this));
     }
     return namesake
@@ -40,6 +42,16 @@ record Image(String system, String series) {
             other ->
                 "MAAS has no image %s and would deploy %s in its place: upload it, or name another in a new template"
                     .formatted(this, other));
+  }
+
+  /** The length of the prefix that the name shares with a different one. */
+  int similarity(Image other) {
+    return Arrays.mismatch(toString().toCharArray(), other.toString().toCharArray());
+  }
+
+  /** MAAS lists its boot loaders among the images. */
+  boolean isBootLoader() {
+    return system.startsWith("grub-") || system.equals("pxelinux");
   }
 
   private boolean isCompletedTo(Image other) {

@@ -6,10 +6,10 @@ import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Classifies the errors of MAAS. */
@@ -17,6 +17,12 @@ final class MaasFailures {
   private static final int LONGEST = 300;
   private static final Pattern WRONG_KEY =
       Pattern.compile("Invalid (consumer|access token|signature|API key)");
+
+  private static final Pattern UNKNOWN_NAME =
+      Pattern.compile("No such (?:tag|zone|pool)(?:\\(s\\))?: [^\"]{1,200}?(?=\\.(\"| ))");
+  private static final Pattern NO_MACHINE = Pattern.compile("(?i)no available machine");
+  private static final Pattern NO_ADDRESS =
+      Pattern.compile("No more IPs available|due to address exhaustion");
 
   private MaasFailures() {}
 
@@ -46,7 +52,7 @@ final class MaasFailures {
         new CloudFailure(
             category(status, body),
             "HTTP " + status,
-            action + ": " + said(body),
+            action + ": " + explain(status, body),
             seconds(headers.apply("Retry-After"))),
         Receipt.of(status, headers, "MAAS-trace-id"),
         null);
@@ -66,19 +72,54 @@ final class MaasFailures {
 
   /** MAAS has no error codes beyond HTTP's, so the words decide where a status is ambiguous. */
   static Category category(int status, String body) {
+    // A tag, zone or pool that does not exist yet has no machine, but it may still get one.
+    if ((status == 400 && UNKNOWN_NAME.matcher(body).find())
+        || (status == 409 && NO_MACHINE.matcher(body).find())
+        || (status == 503 && NO_ADDRESS.matcher(body).find())) {
+      return Category.NO_CAPACITY;
+    }
     return switch (status) {
       // Somebody may still upload the image.
       case 400 ->
-          body.contains("is not a valid distro_series") ? Category.NOT_YET : Category.INVALID;
+          body.contains("is not a valid distro_series")
+                  || body.contains("Architecture not recognised")
+              ? Category.NOT_YET
+              : Category.INVALID;
       case 401, 403 -> Category.UNAUTHORIZED;
       case 404, 410 -> Category.NOT_FOUND;
-      case 409 ->
-          body.toLowerCase(Locale.ROOT).contains("no available machine")
-              ? Category.NO_CAPACITY
-              : Category.NOT_YET;
+      case 409 -> Category.NOT_YET;
       case 429 -> Category.THROTTLED;
       default -> status >= 500 ? Category.UNKNOWN_OUTCOME : Category.INVALID;
     };
+  }
+
+  static boolean isUnknownOperation(Throwable failure) {
+    return CloudException.is(failure, Category.INVALID)
+        && failure.getMessage().contains("Unrecognised signature");
+  }
+
+  /** MAAS' words for a tag, zone or pool that it does not have, if the text contains them. */
+  static Optional<String> findUnknownName(String text) {
+    return UNKNOWN_NAME.matcher(text).results().map(MatchResult::group).findFirst();
+  }
+
+  private static String explain(int status, String body) {
+    if (NO_MACHINE.matcher(body).find()) {
+      // The rest repeats the whole request.
+      return "No available machine matches: release or commission one in MAAS";
+    }
+    if (NO_ADDRESS.matcher(body).find()) {
+      return said(body) + " Free some addresses in MAAS, or enlarge the subnet";
+    }
+    if (status == 401 && body.contains("Expired timestamp")) {
+      return "the provider's clock is more than five minutes behind that of MAAS: correct the clocks";
+    }
+    if (status == 403 && body.isBlank()) {
+      return "MAAS forbids it. The machine may be locked, or belong to another user";
+    }
+    return findUnknownName(body)
+        .map(unknown -> unknown + ". Correct the name, or create it in MAAS")
+        .orElseGet(() -> said(body));
   }
 
   private static String said(String body) {

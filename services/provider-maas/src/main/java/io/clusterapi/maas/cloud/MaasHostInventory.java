@@ -2,16 +2,14 @@ package io.clusterapi.maas.cloud;
 
 import static io.clusterapi.provider.driver.Inheritance.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.move.CloudSearch;
 import io.clusterapi.model.move.CloudSearch.Marked;
 import io.clusterapi.model.move.ClusterName;
 import io.clusterapi.provider.driver.HostInventory;
 import io.clusterapi.provider.part.Account;
 import java.util.List;
-import java.util.stream.StreamSupport;
 
-/** Lists the machines whose owner data name an owner. */
+/** Lists the provider's machines whose owner data name an owner. */
 public final class MaasHostInventory implements HostInventory {
   private final MaasClient maas;
   private final Account own;
@@ -28,10 +26,12 @@ public final class MaasHostInventory implements HostInventory {
 
   @Override
   public List<Marked> list(Account account) {
-    JsonNode machines = await(maas.get(account, "Listing all machines", "machines/", Form.NONE));
-    return StreamSupport.stream(machines.spliterator(), false)
-        .map(HostView::new)
-        .filter(host -> !host.owner().isEmpty() && !host.leaving() && !HostView.free(host.state()))
+    List<HostView> marked =
+        await(new MachinesApi(maas).list(account, Form.NONE)).stream()
+            .filter(
+                host -> !host.mark().isEmpty() && !host.leaving() && !HostView.free(host.state()))
+            .toList();
+    return await(new HostOwnership(maas).selectHeld(account, marked)).stream()
         .map(MaasHostInventory::describe)
         .toList();
   }
@@ -42,7 +42,7 @@ public final class MaasHostInventory implements HostInventory {
     ClusterName named = ClusterName.parse(machine);
     return new Marked(
         new ClusterName(named.namespace(), cluster),
-        host.owner(),
+        host.mark(),
         host.id(),
         "machine %s (%s)".formatted(host.id(), machine),
         machine.isEmpty()

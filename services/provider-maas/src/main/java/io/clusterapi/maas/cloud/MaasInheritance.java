@@ -19,9 +19,13 @@ import java.util.List;
 /** Finds the machines and the name that upstream has made. It leaves no mark on either. */
 public final class MaasInheritance implements Inheritance {
   private final MaasClient maas;
+  private final MachinesApi machines;
+  private final HostOwnership ownership;
 
   public MaasInheritance(MaasClient maas) {
     this.maas = maas;
+    this.machines = new MachinesApi(maas);
+    this.ownership = new HostOwnership(maas);
   }
 
   @Override
@@ -36,14 +40,18 @@ public final class MaasInheritance implements Inheritance {
         upstreamObject.providerId().substring(upstreamObject.providerId().lastIndexOf('/') + 1);
     HostView host =
         id.matches("[A-Za-z0-9-]+")
-            ? await(LimitedCalls.absentIfUnknown(read(upstreamObject.account(), id)))
+            ? await(LimitedCalls.absentIfUnknown(machines.read(upstreamObject.account(), id)))
             : null;
-    if (host == null || !host.state().equals(HostView.DEPLOYED)) {
+    if (host == null || !await(isClaimable(upstreamObject.account(), host))) {
       throw Inheritance.refusal(
           "spec.providerID is %s, but MAAS shows %s. Give the target the API key of upstream's user, or delete the Machine"
               .formatted(
                   upstreamObject.providerId(),
-                  host == null ? "no such machine" : "it as " + host.state()));
+                  host == null
+                      ? "no such machine"
+                      : "it as "
+                          + host.state()
+                          + (host.user().isEmpty() ? "" : " for the user " + host.user())));
     }
     return Named.of(
         PartKinds.KEY_MACHINE, PartKinds.MACHINE, PartOutcome.ready(id, host.attributes()));
@@ -73,7 +81,7 @@ public final class MaasInheritance implements Inheritance {
             PartSpec.of(
                 PartKinds.KEY_DNS_NAME,
                 PartKinds.DNS_NAME,
-                new Params.DnsName(fqdn, DnsNameDriver.addresses(found))),
+                new Params.DnsName(fqdn, DnsAddresses.of(found), List.of())),
             PartOutcome.ready(found.path("id").asText(), DnsNameDriver.attributes(found))));
   }
 
@@ -90,22 +98,24 @@ public final class MaasInheritance implements Inheritance {
    * A machine that was released since the survey stays unmarked, and the driver reports its loss.
    */
   private Uni<Void> claimHost(PartTry attempt, String id) {
-    Params.Host host = attempt.parameters(Params.Host.class);
-    Form marks =
-        Form.of(HostView.OWNER_UID, attempt.owner().mark())
-            .with("capi-cluster", host.cluster())
-            .with("capi-machine", host.namespace() + "/" + host.machine());
-    return read(attempt.account(), id)
-        .flatMap(
+    return machines
+        .read(attempt.account(), id)
+        .call(
             found ->
-                found.state().equals(HostView.DEPLOYED)
-                    ? maas.post(
-                            attempt.account(),
-                            "Marking machine " + id,
-                            "machines/" + id + "/?op=set_owner_data",
-                            marks)
-                        .replaceWithVoid()
-                    : Uni.createFrom().voidItem());
+                isClaimable(attempt.account(), found)
+                    .flatMap(
+                        claimable ->
+                            claimable
+                                ? machines.mark(attempt, found)
+                                : Uni.createFrom().item(found)))
+        .replaceWithVoid();
+  }
+
+  /** MAAS lets only a machine's own user set its owner data. */
+  private Uni<Boolean> isClaimable(Account account, HostView host) {
+    return host.state().equals(HostView.DEPLOYED)
+        ? ownership.hasOurUser(account, host)
+        : Uni.createFrom().item(false);
   }
 
   private Uni<Void> claimName(PartTry attempt, String id) {
@@ -122,10 +132,5 @@ public final class MaasInheritance implements Inheritance {
                             "dnsresourcerecords/",
                             DnsNameDriver.mark(fqdn, attempt))
                         .replaceWithVoid());
-  }
-
-  private Uni<HostView> read(Account account, String id) {
-    return maas.get(account, "Reading machine " + id, "machines/" + id + "/", Form.NONE)
-        .map(HostView::new);
   }
 }

@@ -7,6 +7,7 @@ import io.clusterapi.provider.part.DesiredParts;
 import io.clusterapi.provider.part.PartSpec;
 import io.clusterapi.provider.part.Parts;
 import java.util.List;
+import java.util.Objects;
 
 /** The only part of a cluster: the DNS name of its API servers. */
 public final class ClusterParts {
@@ -34,7 +35,7 @@ public final class ClusterParts {
             PartSpec.of(
                     PartKinds.KEY_DNS_NAME,
                     PartKinds.DNS_NAME,
-                    new Params.DnsName(name(object, cluster, known), addresses()))
+                    dnsName(name(object, cluster, known)))
                 .watched()));
   }
 
@@ -64,26 +65,41 @@ public final class ClusterParts {
   // removes them and never restores them (spectrocloud-public/cluster-api-provider-maas, pull
   // request 339). Released machines are left out, since they do not come back and MAAS takes their
   // addresses: pointing the name there again would reserve the address in the subnet for ever.
-  private List<String> addresses() {
+  private Params.DnsName dnsName(String fqdn) {
     List<MaasMachine> controlPlane =
         machines.stream()
             .filter(machine -> Marks.label(machine, Marks.CONTROL_PLANE).isPresent())
             .filter(machine -> !Marks.deleting(machine) && !released(machine))
             .toList();
-    List<String> now =
-        controlPlane.stream()
-            .filter(ClusterParts::serves)
-            .map(ClusterParts::address)
-            .sorted()
-            .distinct()
-            .toList();
-    if (!now.isEmpty() || controlPlane.isEmpty()) {
-      return now;
+    List<MaasMachine> serving = controlPlane.stream().filter(ClusterParts::serves).toList();
+    if (!serving.isEmpty() || controlPlane.isEmpty()) {
+      return pointingTo(fqdn, serving);
     }
-    return known
-        .part(PartKinds.KEY_DNS_NAME)
-        .map(part -> Params.DnsName.of(part).addresses())
-        .orElse(List.of());
+    Params.DnsName before =
+        known
+            .part(PartKinds.KEY_DNS_NAME)
+            .map(Params.DnsName::of)
+            .orElse(pointingTo(fqdn, List.of()));
+    // Inherited machines show their addresses later than the name does.
+    return controlPlane.stream().allMatch(machine -> address(machine).isEmpty())
+            && before.hosts().isEmpty()
+        ? new Params.DnsName(fqdn, before.addresses(), List.of())
+        : pointingTo(
+            fqdn,
+            controlPlane.stream()
+                .filter(machine -> before.addresses().contains(address(machine)))
+                .toList());
+  }
+
+  private static Params.DnsName pointingTo(String fqdn, List<MaasMachine> machines) {
+    return new Params.DnsName(
+        fqdn,
+        machines.stream().map(ClusterParts::address).sorted().distinct().toList(),
+        machines.stream()
+            .map(machine -> machine.getSpec().systemID)
+            .filter(Objects::nonNull)
+            .sorted()
+            .toList());
   }
 
   private static boolean released(MaasMachine machine) {
@@ -94,6 +110,7 @@ public final class ClusterParts {
   private static boolean serves(MaasMachine machine) {
     var status = machine.getStatus();
     return status != null
+        && status.failureReason == null
         && "Deployed".equals(status.machineState)
         && !Boolean.FALSE.equals(status.machinePowered)
         && !address(machine).isEmpty();

@@ -14,6 +14,7 @@ import io.clusterapi.provider.check.planning.Site;
 import io.clusterapi.provider.check.planning.Sketch;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -23,17 +24,47 @@ import java.util.stream.Stream;
 public final class MaasCheck implements CheckRules {
   private static final int READY = 4;
 
-  /** All machines and VM hosts that the provider's user sees. */
-  public record Machines() implements Query<Stock> {}
+  public record FindUser() implements Query<User> {}
 
-  public record Stock(JsonNode machines, JsonNode vmHosts) {}
+  public record User(String name, boolean administrator) {}
+
+  /** One query for all groups, because they compete for the ready machines. */
+  public record Machines(List<Filter> filters, List<String> images) implements Query<Stock> {}
+
+  public record Filter(List<String> tags, String pool, String zone) {
+    static Filter of(Params.Host host) {
+      return new Filter(host.tags(), host.pool(), host.zone());
+    }
+  }
+
+  /**
+   * @param unknownName MAAS' words for a tag, pool or zone that it does not have
+   */
+  public record Listing(JsonNode machines, Optional<String> unknownName) {}
+
+  public record Stock(
+      Map<Filter, Listing> ready, Map<String, FoundImage> images, JsonNode vmHosts) {}
 
   public record FindImage(String name) implements Query<FoundImage> {}
 
   /**
    * @param mixUp why MAAS might deploy another image
+   * @param architectures those for which the image is complete
    */
-  public record FoundImage(boolean exists, Optional<String> mixUp) {}
+  public record FoundImage(
+      boolean exists,
+      Optional<String> mixUp,
+      List<String> architectures,
+      List<String> alternatives) {
+    public FoundImage withAlternatives(List<String> others) {
+      return new FoundImage(exists, mixUp, architectures, others);
+    }
+  }
+
+  /** The architecture of a machine or an image, such as {@code amd64} for {@code amd64/generic}. */
+  public static String architectureOf(JsonNode resource) {
+    return resource.path("architecture").asText().replaceFirst("/.*", "");
+  }
 
   @Override
   public Probe<?> credentials(Site cluster) {
@@ -41,7 +72,7 @@ public final class MaasCheck implements CheckRules {
         cluster.question(
             Subjects.CREDENTIALS, "", "Correct capi.maas.endpoint and capi.maas.api-key"),
         cluster.account(),
-        new Machines(),
+        new FindUser(),
         "MAAS accepts the key");
   }
 
@@ -54,6 +85,14 @@ public final class MaasCheck implements CheckRules {
   @Override
   public List<Probe<?>> probes(Sketch cluster, List<Sketch> machines, NeededRights needed) {
     List<Probe<?>> probes = new ArrayList<>();
+    if (cluster.all(PartKinds.DNS_NAME, Params.DnsName.class).findAny().isPresent()) {
+      probes.add(mayWriteDns(cluster.site()));
+    }
+    List<Params.Host> hosts = machines.stream().map(MaasCheck::host).toList();
+    Machines stock =
+        new Machines(
+            hosts.stream().map(Filter::of).distinct().toList(),
+            hosts.stream().map(Params.Host::image).distinct().toList());
     for (Sketch sketch : machines) {
       Site site = sketch.site();
       String image = host(sketch).image();
@@ -69,18 +108,37 @@ public final class MaasCheck implements CheckRules {
           site.question(
               Subjects.MACHINES, "spec", "Ask for fewer or smaller machines, or commission more");
       probes.add(
-          Probe.of(
-              question,
-              site.account(),
-              new Machines(),
-              all -> judge(question, sketch, machines, all)));
+          Probe.of(question, site.account(), stock, all -> judge(question, sketch, machines, all)));
     }
     return probes;
   }
 
+  private static Probe<User> mayWriteDns(Site cluster) {
+    Question question =
+        cluster.question(
+            Subjects.CREDENTIALS,
+            "",
+            "Set capi.maas.api-key to an administrator's key, or set spec.controlPlaneEndpoint");
+    return Probe.of(
+        question,
+        cluster.account(),
+        new FindUser(),
+        user ->
+            user.administrator()
+                ? question.passed("The MAAS user may write DNS records")
+                : question.failed(
+                    "The MAAS user %s is not an administrator, so it cannot write DNS records"
+                        .formatted(user.name())));
+  }
+
   private static Finding judgeImage(Question question, Site site, String image, FoundImage found) {
-    if (!found.exists()) {
-      return question.failed("Wanted the image %s in MAAS, found none".formatted(image));
+    if (found.architectures().isEmpty()) {
+      return question.failed(
+          "Wanted the image %s in MAAS, found %s"
+                  .formatted(image, found.exists() ? "an incomplete upload" : "none")
+              + (found.alternatives().isEmpty()
+                  ? ""
+                  : ". Available images include " + Complaints.list(found.alternatives())));
     }
     return found
         .mixUp()
@@ -94,26 +152,35 @@ public final class MaasCheck implements CheckRules {
 
   /** Groups compete: each group that has no other candidates needs its machines from these too. */
   private static Finding judge(Question question, Sketch own, List<Sketch> groups, Stock stock) {
-    JsonNode all = stock.machines();
+
     Params.Host host = host(own);
-    Set<String> fitting = candidates(host, all);
+    Set<String> fitting = candidates(host, stock);
     long needed = 0;
     for (Sketch other : groups) {
-      Set<String> theirs = candidates(host(other), all);
+      Set<String> theirs = candidates(host(other), stock);
       if (other.equals(own) || (!theirs.isEmpty() && fitting.containsAll(theirs))) {
         needed += other.site().newMachines();
       }
     }
+    List<String> architectures = stock.images().get(host.image()).architectures();
     String wanted =
-        "%d ready machines with %d CPUs and %d MB".formatted(needed, host.cpu(), host.memory())
-            + (host.disk() == null ? "" : ", a root disk of %d GB".formatted(host.disk()))
-            + (host.tags().isEmpty() ? "" : ", tags " + host.tags())
-            + (host.pool().isEmpty() ? "" : ", pool " + host.pool())
-            + (host.zone().isEmpty() ? "" : ", zone " + host.zone());
+        "%d ready machines with %s".formatted(needed, host.describeConstraints())
+            + (architectures.isEmpty()
+                ? ""
+                : ", architecture " + String.join(" or ", architectures));
     if (fitting.size() >= needed) {
       return question.passed("Found " + wanted);
     }
     String found = "Wanted %s, found %d".formatted(wanted, fitting.size());
+    Optional<String> unknownName = stock.ready().get(Filter.of(host)).unknownName();
+    if (unknownName.isPresent()) {
+      return question
+          .field()
+          .failed(
+              question.subject(),
+              found + ". " + unknownName.get(),
+              "Correct the name, or create it in MAAS");
+    }
     return stock.vmHosts().valueStream().anyMatch(vmHost -> isInZone(vmHost, host))
         ? question.unknown(
             found + ". MAAS may compose the others on a VM host",
@@ -139,8 +206,16 @@ public final class MaasCheck implements CheckRules {
         .orElse(0);
   }
 
-  private static Set<String> candidates(Params.Host host, JsonNode all) {
-    return all.valueStream()
+  private static Set<String> candidates(Params.Host host, Stock stock) {
+    // Empty for an unavailable image, which has a finding of its own.
+    List<String> architectures = stock.images().get(host.image()).architectures();
+    return stock
+        .ready()
+        .get(Filter.of(host))
+        .machines()
+        .valueStream()
+        .filter(
+            machine -> architectures.isEmpty() || architectures.contains(architectureOf(machine)))
         .filter(machine -> fits(machine, host))
         .map(machine -> machine.path("system_id").asText())
         .collect(Collectors.toSet());

@@ -1,5 +1,6 @@
 package io.clusterapi.maas.planning;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.provider.part.PartState;
@@ -14,9 +15,15 @@ public final class Params {
    *
    * @param fqdn the name
    * @param addresses addresses of the machines, sorted
+   * @param hosts system IDs of those machines, sorted; empty if an earlier release or upstream
+   *     chose the addresses
    */
-  public record DnsName(String fqdn, List<String> addresses) {
+  public record DnsName(
+      String fqdn,
+      List<String> addresses,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> hosts) {
     public DnsName {
+      hosts = hosts == null ? List.of() : List.copyOf(hosts);
       addresses = addresses == null ? List.of() : List.copyOf(addresses);
     }
 
@@ -51,7 +58,16 @@ public final class Params {
       String namespace,
       String secret,
       String cluster,
-      String machine) {}
+      String machine) {
+
+    public String describeConstraints() {
+      return "%d CPUs and %d MB".formatted(cpu, memory)
+          + (disk == null ? "" : ", a root disk of %d GB".formatted(disk))
+          + (tags.isEmpty() ? "" : ", tags " + tags)
+          + (pool.isEmpty() ? "" : ", pool " + pool)
+          + (zone.isEmpty() ? "" : ", zone " + zone);
+    }
+  }
 
   /** The Node of a machine. Everything else about it comes from the machine's part. */
   public record Node(String cluster) {}

@@ -1,0 +1,162 @@
+package io.clusterapi.maas.cloud;
+
+import io.clusterapi.loop.operation.OperationFailure;
+import io.clusterapi.provider.driver.Absences;
+import io.clusterapi.provider.driver.CloudFailure.Category;
+import io.clusterapi.provider.driver.LimitedCalls;
+import io.clusterapi.provider.driver.PartTry;
+import io.clusterapi.provider.limit.SteadyClock;
+import io.clusterapi.provider.part.PartOutcome;
+import io.smallrye.mutiny.Uni;
+import java.time.Duration;
+
+/** Gives machines back to MAAS, each directly after a read that proves its ownership. */
+final class HostRelease {
+  private static final Duration LOOK_AGAIN = Duration.ofSeconds(4);
+
+  private final MachinesApi machines;
+  private final HostOwnership ownership;
+  private final boolean markBroken;
+  private final Absences absences;
+
+  /** Owners whose machine is still in use although MAAS does not list it as theirs. */
+  private final Absences unlisted;
+
+  HostRelease(
+      MachinesApi machines, HostOwnership ownership, boolean markBroken, SteadyClock clock) {
+    this.machines = machines;
+    this.ownership = ownership;
+    this.markBroken = markBroken;
+    this.absences = new Absences(clock);
+    this.unlisted = new Absences(clock);
+  }
+
+  /**
+   * Releases every machine that is allocated for this object, not only the known one, since a lost
+   * answer may have led to a second allocation. Machines that meanwhile belong to others stay.
+   */
+  Uni<PartOutcome> releaseAll(PartTry attempt, String id) {
+    return machines
+        .listAllocated(attempt)
+        .flatMap(
+            all -> {
+              if (all.isEmpty()) {
+                return nothingAllocated(attempt, id);
+              }
+              absences.found(attempt.owner().mark());
+              unlisted.found(attempt.owner().mark());
+              Uni<Void> done = giveBack(attempt, all.get(0));
+              for (HostView further : all.subList(1, all.size())) {
+                done =
+                    done.chain(() -> ownership.prove(attempt, further.id()))
+                        .flatMap(
+                            ours ->
+                                ours.isPresent()
+                                    ? giveBack(attempt, ours.get())
+                                    : Uni.createFrom().voidItem());
+              }
+              return done.replaceWith(PartOutcome.going(id));
+            });
+  }
+
+  private Uni<PartOutcome> nothingAllocated(PartTry attempt, String id) {
+    return ownership
+        .proveWithoutAgentName(attempt, id)
+        .flatMap(
+            left -> {
+              if (left.isPresent()) {
+                absences.found(attempt.owner().mark());
+                return left.get().leaving()
+                    ? Uni.createFrom().item(PartOutcome.going(id))
+                    : releasedInVain(attempt, left.get());
+              }
+              // An answer from before the allocation looks the same. Believing it would leak the
+              // machine, so MAAS must repeat it for a while.
+              if (!absences.believed(attempt.owner().mark())) {
+                throw lookingAgain("MAAS shows machine %s as already released".formatted(id));
+              }
+              return Uni.createFrom().item(PartOutcome.gone());
+            });
+  }
+
+  /**
+   * Releases a machine again that MAAS could not switch off. MAAS removes {@code agent_name} when
+   * it begins to release a machine. If that fails it restores the state but not the name, and the
+   * machine keeps running.
+   */
+  private Uni<PartOutcome> releasedInVain(PartTry attempt, HostView left) {
+    // An answer from before the release looks the same, and the machine may belong to somebody else
+    // by now.
+    if (!unlisted.believed(attempt.owner().mark())) {
+      throw lookingAgain(
+          "Machine %s was released, but MAAS still shows it as %s"
+              .formatted(left.id(), left.state()));
+    }
+    return giveBack(attempt, left).map(done -> PartOutcome.going(left.id()));
+  }
+
+  private static OperationFailure lookingAgain(String found) {
+    return OperationFailure.throttled(
+        "LookingAgain", found + "; the provider will check again", LOOK_AGAIN);
+  }
+
+  private Uni<Void> giveBack(PartTry attempt, HostView found) {
+    if (found.leaving()) {
+      return Uni.createFrom().voidItem();
+    }
+    if (found.inRescueMode()) {
+      throw MaasFailures.exception(Category.IN_USE, "", HostSightings.describeFailure(found));
+    }
+    // A release would make a broken machine available again.
+    if (found.state().equals(HostView.BROKEN)) {
+      return unmark(attempt, found);
+    }
+    // MAAS lets only a machine's own user mark it broken.
+    return markBroken && found.state().equals(HostView.FAILED)
+        ? ownership
+            .hasOurUser(attempt.account(), found)
+            .flatMap(permitted -> permitted ? markBroken(attempt, found) : release(attempt, found))
+        : release(attempt, found);
+  }
+
+  /**
+   * Removes the owner data last: once {@code agent_name} is gone, a retry needs them to recognize
+   * the machine.
+   */
+  private Uni<Void> markBroken(PartTry attempt, HostView host) {
+    String comment =
+        "Its deployment for %s/%s failed: %s. Mark it fixed to have it used again"
+            .formatted(attempt.owner().namespace(), attempt.owner().name(), host.said());
+    return machines
+        .operate(
+            attempt.account(),
+            host,
+            "Marking machine %s broken".formatted(host.id()),
+            "mark_broken",
+            Form.of("comment", comment))
+        .flatMap(broken -> unmark(attempt, broken));
+  }
+
+  private Uni<Void> unmark(PartTry attempt, HostView host) {
+    return ownership
+        .hasOurUser(attempt.account(), host)
+        .flatMap(
+            permitted ->
+                permitted
+                    ? machines.unmark(attempt.account(), host).replaceWithVoid()
+                    : Uni.createFrom().voidItem());
+  }
+
+  Uni<Void> release(PartTry attempt, HostView host) {
+    String comment =
+        "MaasMachine %s/%s no longer needs it"
+            .formatted(attempt.owner().namespace(), attempt.owner().name());
+    return LimitedCalls.unlessGone(
+        machines.operate(
+            attempt.account(),
+            host,
+            "Releasing machine " + host.id(),
+            "release",
+            Form.of("comment", comment)));
+  }
+}

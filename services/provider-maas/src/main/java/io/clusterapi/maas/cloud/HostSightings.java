@@ -1,0 +1,122 @@
+package io.clusterapi.maas.cloud;
+
+import io.clusterapi.provider.driver.Absences;
+import io.clusterapi.provider.limit.SteadyClock;
+import io.clusterapi.provider.part.PartPhase;
+import io.clusterapi.provider.part.PartWatchRequest;
+import io.clusterapi.provider.part.Sighting;
+import io.clusterapi.provider.part.Sighting.Presence;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Interprets the state of a machine for its MaasMachine. */
+final class HostSightings {
+  /** How long MAAS must show a machine as released before the provider believes it. */
+  private static final Duration DOUBT = Duration.ofSeconds(10);
+
+  private static final String OWNER = "owner";
+
+  /** By mark, because two MaasMachines may have had the same machine. */
+  private final Absences doubted;
+
+  HostSightings(SteadyClock clock) {
+    this.doubted = new Absences(clock, DOUBT);
+  }
+
+  /**
+   * @param held those whose owner data can be believed
+   */
+  static Map<String, Sighting> describe(List<HostView> all, List<HostView> held) {
+    Map<String, Sighting> found = new HashMap<>();
+    all.forEach(host -> found.put(host.id(), sighting(host, "")));
+    held.forEach(host -> found.put(host.id(), sighting(host, host.mark())));
+    return found;
+  }
+
+  private static Sighting sighting(HostView host, String mark) {
+    Map<String, String> attributes = new HashMap<>(host.attributes());
+    attributes.put(OWNER, mark);
+    String id = host.id();
+    return switch (host.state()) {
+      case HostView.DEPLOYED ->
+          host.off() ? poweredOff(host, attributes) : Sighting.of(id, Presence.READY, attributes);
+      // MAAS returns a machine to this state when it cannot switch it on or has no address for it.
+      case HostView.ALLOCATED ->
+          new Sighting(id, Presence.PENDING, attributes, true, "DeploymentAborted", aborted(id));
+      case HostView.DEPLOYING -> Sighting.of(id, Presence.PENDING, attributes);
+      default ->
+          host.leaving()
+              ? Sighting.of(id, Presence.PENDING, attributes)
+              : failed(host, attributes, describeFailure(host));
+    };
+  }
+
+  private static String aborted(String id) {
+    return "MAAS failed to deploy machine %s: its log in MAAS says why; the provider deploys it again"
+        .formatted(id);
+  }
+
+  private static Sighting poweredOff(HostView host, Map<String, String> attributes) {
+    return host.findPowerOnObstacle()
+        .map(
+            why ->
+                "Machine %s is powered off, and %s: delete the Machine to have it replaced"
+                    .formatted(host.id(), why))
+        .map(message -> failed(host, attributes, message))
+        .orElseGet(() -> Sighting.drift(host.id(), attributes, "The machine is switched off"));
+  }
+
+  private static Sighting failed(HostView host, Map<String, String> attributes, String message) {
+    return new Sighting(host.id(), Presence.BROKEN, attributes, false, "MachineFailed", message);
+  }
+
+  static String describeFailure(HostView host) {
+    return "Machine %s is in state %s%s: %s"
+        .formatted(
+            host.id(),
+            host.state(),
+            host.said().isEmpty() ? "" : " (" + host.said() + ")",
+            advise(host));
+  }
+
+  private static String advise(HostView host) {
+    if (host.inRescueMode()) {
+      return "exit rescue mode in MAAS when the work on it is finished";
+    }
+    return switch (host.state()) {
+      case "Failed disk erasing", "Releasing failed" ->
+          "look at its log in MAAS, and fix the cause or mark it broken. The provider repeats the release while the Machine is being deleted";
+      case "Testing" -> "wait for the hardware tests, or abort them in MAAS";
+      default -> "look at its log in MAAS, and delete the Machine to have it replaced";
+    };
+  }
+
+  Sighting judge(PartWatchRequest part, Sighting seen) {
+    Map<String, String> attributes = new HashMap<>(seen.attributes());
+    boolean givenBack =
+        part.phase() == PartPhase.TERMINATING
+            && HostView.free(attributes.getOrDefault("state", ""));
+    if (part.mark().equals(attributes.remove(OWNER)) && !givenBack) {
+      doubted.found(part.mark());
+      return new Sighting(
+          seen.id(), seen.presence(), attributes, seen.drifted(), seen.reason(), seen.message());
+    }
+    // If the machine is in use, the caller confirms the loss. A second confirmation here would make
+    // the two restart each other.
+    boolean doubtful = part.phase() != PartPhase.READY && part.phase() != PartPhase.TERMINATING;
+    if (doubtful && !doubted.believed(part.mark())) {
+      return Sighting.of(part.id(), Presence.PENDING, part.attributes());
+    }
+    doubted.found(part.mark());
+    return new Sighting(
+        part.id(),
+        Presence.GONE,
+        Map.of(),
+        false,
+        null,
+        "Machine %s was released, but not by this provider; its state is %s"
+            .formatted(part.id(), attributes.getOrDefault("state", "unknown")));
+  }
+}
