@@ -9,6 +9,9 @@ All services:
   capi.internal.tls.key: PEM file with the unencrypted private key for `capi.internal.tls.certificate`.
   capi.internal.tls.ca: PEM file with the CA certificate for TLS between the services.
   capi.services.<owner>.url: 'URL of a service: `http://HOST:PORT`, or `https://HOST:PORT` with TLS. Separate the URLs of replicas with commas. `<owner>` is `cluster`, `machine`, `controlplane` or a provider''s name. The gateway serves only the kinds of services whose URL it has. The three core services need all URLs, and providers need those of the core services. A provider that has only the URL of `controlplane` retains every deleted template.'
+  capi.outbound.ca-file: PEM file with [additional CAs](../guide/configuration.md#private-cas) for clouds, chart repositories, S3 and the OIDC issuer.
+  capi.outbound.proxy-s3: Whether calls to snapshot stores and the backup bucket use [the proxy](../guide/configuration.md#proxies) in `HTTPS_PROXY`.
+  capi.outbound.proxy-oidc: Whether calls to the OIDC issuer use [the proxy](../guide/configuration.md#proxies) in `HTTPS_PROXY`.
   capi.log.rotated-directory: Directory whose `*.log` files the service [rotates](../guide/operations.md#logs-and-disk-space). `./capi` sets it.
   capi.disk.directory: Directory whose disk the health check watches. `./capi` sets it for the gateway.
   capi.disk.min-free-mb: Free space in `capi.disk.directory`, in MB, below which the process reports that it is unhealthy. 0 disables the check.

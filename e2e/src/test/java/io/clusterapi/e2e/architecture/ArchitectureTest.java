@@ -177,6 +177,37 @@ class ArchitectureTest {
   }
 
   @Test
+  void oneFactoryCreatesTheClientsForOutsideServers() {
+    Pattern creation =
+        Pattern.compile(
+            ".*(Vertx\\.(createHttpClient|httpClientBuilder)|WebClient\\.create"
+                + "|HttpClient\\.(new\\w+|builder|create)|URL\\.openConnection"
+                + "|(HttpClientCodec|jose4j\\.http\\.Get)\\.<init>)\\(.*");
+    assertThat(
+            classes.stream()
+                .filter(
+                    type ->
+                        moduleOf
+                            .get(type.getName())
+                            .matches("(libs|services)/(?!workload-client).*"))
+                .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream())
+                .filter(call -> creation.matcher(call.getTarget().getFullName()).matches())
+                .map(call -> call.getOriginOwner().getName().replaceAll(".*\\.|\\$.*", "")))
+        .as("classes that create an HTTP client; use HttpClients, which has the proxy and the CAs")
+        .containsOnly(
+            "HttpClients",
+            // Adapters that configure the AWS SDK from HttpClients.
+            "ProxiedAsyncHttpClient",
+            "ProxiedHttpClient",
+            // Calls between the services.
+            "InternalTls",
+            "RestoreRoute",
+            // The container engine's socket file, and the mirror, which has no Vert.x.
+            "EngineHttp",
+            "Registry");
+  }
+
+  @Test
   void planningDoesNoInputOrOutput() {
     noClasses()
         .that(PLANNING)

@@ -16,7 +16,7 @@ import io.clusterapi.cluster.planning.addon.HelmWork.Place;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.embedded.test.ChartServer;
 import io.clusterapi.embedded.test.TunnelProxy;
-import io.clusterapi.loop.proxy.ProxyEnvironment;
+import io.clusterapi.http.outbound.HttpClients;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.Manifests;
@@ -88,7 +88,7 @@ class RealHelmTest {
               vertx,
               new AllowedSources(
                   List.of(), List.of("https://charts.example=" + charts.url("http"))),
-              ProxyEnvironment.NONE);
+              HttpClients.DIRECT);
       helm = new HelmProcess(new HelmFolders(temporary), 384, Duration.ofSeconds(60));
       charts.publish("1.0.0", SETTINGS + JOB.formatted("hook", "helm.sh/hook: post-install"));
       charts.publish("2.0.0", SETTINGS + JOB.formatted("work", ""));

@@ -13,8 +13,8 @@ import io.clusterapi.aws.cloud.eks.EksDrivers;
 import io.clusterapi.aws.cloud.eks.OwnRoleDriver;
 import io.clusterapi.aws.planning.AwsCheck;
 import io.clusterapi.http.ServiceClient;
+import io.clusterapi.http.outbound.OutboundSettings;
 import io.clusterapi.loop.persistence.ResourceStore;
-import io.clusterapi.loop.proxy.ProxyEnvironment;
 import io.clusterapi.provider.check.CloudCheck;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.limit.RateLimiter;
@@ -64,7 +64,7 @@ public class AwsBeans {
         new StoredIdentities(
             store, SecretValues.credentials(secrets), settings.identityNamespace()),
         kept,
-        ProxyEnvironment.of(System.getenv()),
+        OutboundSettings.current().withProxy(),
         new SteadyClock(Clock.systemUTC()));
   }
 
@@ -130,7 +130,7 @@ public class AwsBeans {
                     DefaultCredentialsProvider.builder().build(),
                     new ProposedIdentities(snapshot, secrets, settings.identityNamespace()),
                     kept.apart(),
-                    ProxyEnvironment.of(System.getenv()),
+                    OutboundSettings.current().withProxy(),
                     new SteadyClock(Clock.systemUTC())),
                 limiter,
                 new StoredNamesakes(store)));

@@ -11,7 +11,7 @@ import io.clusterapi.aws.cloud.client.AwsClients;
 import io.clusterapi.aws.cloud.client.AwsSettings;
 import io.clusterapi.aws.planning.AwsTags;
 import io.clusterapi.aws.planning.PartKinds;
-import io.clusterapi.loop.proxy.ProxyEnvironment;
+import io.clusterapi.http.outbound.HttpClients;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSClusterRoleIdentity;
 import io.clusterapi.model.infrastructure.aws.AWSClusterSpec;
@@ -118,7 +118,7 @@ class AwsFixture implements PoolFixture {
               this::resolve,
               identities,
               known.restart(),
-              ProxyEnvironment.NONE,
+              HttpClients.DIRECT,
               clock);
     }
     return clients;

@@ -15,8 +15,8 @@ import io.clusterapi.azure.cloud.Tokens;
 import io.clusterapi.azure.cloud.aks.AksDrivers;
 import io.clusterapi.azure.planning.AzureCheck;
 import io.clusterapi.http.ServiceClient;
+import io.clusterapi.http.outbound.OutboundSettings;
 import io.clusterapi.loop.persistence.ResourceStore;
-import io.clusterapi.loop.proxy.ProxyEnvironment;
 import io.clusterapi.provider.check.CloudCheck;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.limit.RateLimiter;
@@ -43,7 +43,7 @@ public class AzureBeans {
   @Produces
   @Singleton
   AzureHttp http(Vertx vertx, AzureSettingsMapping settings) {
-    return new AzureHttp(vertx, settings.callTimeout(), ProxyEnvironment.of(System.getenv()));
+    return new AzureHttp(vertx, settings.callTimeout(), OutboundSettings.current().withProxy());
   }
 
   void close(@Disposes AzureHttp http) {

@@ -20,8 +20,8 @@ import io.clusterapi.azure.planning.ArmType;
 import io.clusterapi.azure.planning.AzureCheck;
 import io.clusterapi.azure.planning.AzureTags;
 import io.clusterapi.azure.planning.PartKeys;
+import io.clusterapi.http.outbound.HttpClients;
 import io.clusterapi.loop.operation.OperationFailure;
-import io.clusterapi.loop.proxy.ProxyEnvironment;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.admission.gate.Admission;
@@ -101,7 +101,7 @@ public class AzureFixture implements PoolFixture {
   private static final String SETS = "virtualMachineScaleSets";
 
   private final Vertx vertx = Vertx.vertx();
-  final AzureHttp http = new AzureHttp(vertx, CALL_TIMEOUT, ProxyEnvironment.NONE);
+  final AzureHttp http = new AzureHttp(vertx, CALL_TIMEOUT, HttpClients.DIRECT);
   private volatile boolean known = true;
   private volatile String password = "simulated-password";
   private volatile Clock clock = Clock.systemUTC();

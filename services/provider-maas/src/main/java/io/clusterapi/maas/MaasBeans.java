@@ -1,8 +1,8 @@
 package io.clusterapi.maas;
 
 import io.clusterapi.http.ServiceClient;
+import io.clusterapi.http.outbound.OutboundSettings;
 import io.clusterapi.loop.credential.Logins;
-import io.clusterapi.loop.proxy.ProxyEnvironment;
 import io.clusterapi.maas.cloud.MaasAccountProbe;
 import io.clusterapi.maas.cloud.MaasClient;
 import io.clusterapi.maas.cloud.MaasDrivers;
@@ -39,7 +39,7 @@ public class MaasBeans {
   MaasClient client(Vertx vertx, MaasSettingsMapping settings, Logins logins, RateLimiter limiter) {
     return new MaasClient(
         vertx,
-        ProxyEnvironment.of(System.getenv()),
+        OutboundSettings.current().withProxy(),
         new MaasSettings(
             settings.endpoint(),
             settings::apiKey,

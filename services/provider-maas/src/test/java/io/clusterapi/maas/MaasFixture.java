@@ -3,7 +3,7 @@ package io.clusterapi.maas;
 import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterapi.loop.proxy.ProxyEnvironment;
+import io.clusterapi.http.outbound.HttpClients;
 import io.clusterapi.maas.cloud.MaasAccountProbe;
 import io.clusterapi.maas.cloud.MaasClient;
 import io.clusterapi.maas.cloud.MaasDrivers;
@@ -67,7 +67,7 @@ final class MaasFixture implements ProviderFixture {
     client =
         new MaasClient(
             vertx,
-            ProxyEnvironment.NONE,
+            HttpClients.DIRECT,
             new MaasSettings(
                 Optional.of(around.simulator().uri().resolve("/MAAS")),
                 () -> credentials ? Optional.of(key) : Optional.empty(),

@@ -1,8 +1,8 @@
 package io.clusterapi.vsphere;
 
 import io.clusterapi.http.ServiceClient;
+import io.clusterapi.http.outbound.OutboundSettings;
 import io.clusterapi.loop.persistence.ResourceStore;
-import io.clusterapi.loop.proxy.ProxyEnvironment;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.infrastructure.vsphere.VSphereClusterIdentity;
@@ -72,7 +72,7 @@ public class VSphereBeans {
             mapping.callTimeout());
     return new VSphereCalls(
         vertx,
-        ProxyEnvironment.of(System.getenv()),
+        OutboundSettings.current().withProxy(),
         settings,
         Credentials.from(secrets, identities, settings),
         kept,

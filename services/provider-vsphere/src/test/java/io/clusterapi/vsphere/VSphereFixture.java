@@ -2,8 +2,8 @@ package io.clusterapi.vsphere;
 
 import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
 
+import io.clusterapi.http.outbound.HttpClients;
 import io.clusterapi.loop.credential.Origin;
-import io.clusterapi.loop.proxy.ProxyEnvironment;
 import io.clusterapi.model.core.APIEndpoint;
 import io.clusterapi.model.infrastructure.vsphere.VSphereCluster;
 import io.clusterapi.model.infrastructure.vsphere.VSphereClusterSpec;
@@ -147,7 +147,7 @@ class VSphereFixture implements ProviderFixture {
     calls =
         new VSphereCalls(
             vertx,
-            ProxyEnvironment.NONE,
+            HttpClients.DIRECT,
             settings,
             account ->
                 account.namespace().equals(VCenterAccount.IDENTITY) && !identities

@@ -1,6 +1,7 @@
 package io.clusterapi.provider.contract;
 
-import io.clusterapi.loop.proxy.ProxyEnvironment;
+import io.clusterapi.http.outbound.HttpClients;
+import io.clusterapi.http.outbound.ProxyEnvironment;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetServer;
@@ -34,10 +35,12 @@ public final class LoopbackProxy implements AutoCloseable {
             .join();
   }
 
-  /** An environment that names this proxy for http and https, with a user and a password. */
-  public ProxyEnvironment environment() {
+  /** Clients that use this proxy for http and https, with a user and a password. */
+  public HttpClients clients() {
     String address = "http://user:password@127.0.0.1:" + server.actualPort();
-    return ProxyEnvironment.of(Map.of("HTTPS_PROXY", address, "HTTP_PROXY", address));
+    return new HttpClients(
+        ProxyEnvironment.of(Map.of("HTTPS_PROXY", address, "HTTP_PROXY", address))::proxyFor,
+        List.of());
   }
 
   /** Request line and headers of each connection's first request. */

@@ -5,9 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.cluster.planning.addon.AddonReason;
 import io.clusterapi.failure.PlainWords;
+import io.clusterapi.http.outbound.HttpClients;
+import io.clusterapi.http.outbound.OutboundClient;
+import io.clusterapi.http.outbound.Proxy;
 import io.clusterapi.loop.operation.OperationFailure;
-import io.clusterapi.loop.proxy.Proxy;
-import io.clusterapi.loop.proxy.ProxyEnvironment;
 import io.clusterapi.model.Mapper;
 import io.netty.buffer.ByteBufInputStream;
 import io.vertx.core.Future;
@@ -15,9 +16,9 @@ import io.vertx.core.MultiMap;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.net.SocketAddress;
@@ -50,7 +51,7 @@ final class Downloads {
   private static final Pattern PARAMETER = Pattern.compile("(realm|service|scope)=\"([^\"]*)\"");
   private final Vertx vertx;
   private final AllowedSources allowed;
-  private final ProxyEnvironment proxies;
+  private final HttpClients outbound;
   private final ChartSource source;
   private String authorization;
 
@@ -63,10 +64,10 @@ final class Downloads {
     }
   }
 
-  Downloads(Vertx vertx, AllowedSources allowed, ProxyEnvironment proxies, ChartSource source) {
+  Downloads(Vertx vertx, AllowedSources allowed, HttpClients outbound, ChartSource source) {
     this.vertx = vertx;
     this.allowed = allowed;
-    this.proxies = proxies;
+    this.outbound = outbound;
     this.source = source;
     this.authorization = basicLogin();
   }
@@ -143,7 +144,7 @@ final class Downloads {
     if (url.getHost() == null || !(known || "https".equals(url.getScheme()))) {
       throw notAllowed(url);
     }
-    Optional<Proxy> proxy = proxies.proxyFor(url);
+    Optional<Proxy> proxy = outbound.proxyFor(url);
     RequestOptions request =
         new RequestOptions()
             .setAbsoluteURI(url.toString())
@@ -157,15 +158,15 @@ final class Downloads {
     }
     HttpClientOptions options =
         chooseTrust(url).setConnectTimeout(CONNECT_MILLIS).setForceSni(true);
-    proxy.map(Proxy::toVertx).ifPresent(options::setProxyOptions);
-    HttpClient client = vertx.createHttpClient(options);
+    proxy.map(Proxy::toVertx).ifPresent(request::setProxyOptions);
+    OutboundClient client = outbound.create(vertx, options, new PoolOptions());
     try {
       // The handlers must be set on the event loop, or the first bytes may pass them.
       CompletableFuture<Answer> answer = new CompletableFuture<>();
       vertx.runOnContext(
           now ->
               client
-                  .request(request)
+                  .open(request)
                   .compose(
                       begun -> begun.send().compose(response -> read(response, url, mostMebibytes)))
                   .onSuccess(answer::complete)

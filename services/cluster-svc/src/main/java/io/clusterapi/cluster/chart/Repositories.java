@@ -11,8 +11,8 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.hash.Hashing;
+import io.clusterapi.http.outbound.HttpClients;
 import io.clusterapi.loop.operation.OperationFailure;
-import io.clusterapi.loop.proxy.ProxyEnvironment;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.topology.limit.Budget;
 import io.clusterapi.topology.template.GoTemplate;
@@ -51,7 +51,7 @@ public final class Repositories {
   private static final Pattern NEXT_PAGE = Pattern.compile("<([^>]+)>; *rel=\"?next");
   private final Vertx vertx;
   private final AllowedSources allowed;
-  private final ProxyEnvironment proxies;
+  private final HttpClients outbound;
 
   /** The key has the login, so nobody gets a chart through the login of another. */
   private final Cache<List<Object>, byte[]> archives =
@@ -67,10 +67,10 @@ public final class Repositories {
    */
   private record Offer(String url, String digest) {}
 
-  public Repositories(Vertx vertx, AllowedSources allowed, ProxyEnvironment proxies) {
+  public Repositories(Vertx vertx, AllowedSources allowed, HttpClients outbound) {
     this.vertx = vertx;
     this.allowed = allowed;
-    this.proxies = proxies;
+    this.outbound = outbound;
   }
 
   String locate(String repository) {
@@ -79,7 +79,7 @@ public final class Repositories {
 
   /** The newest version in a range. */
   String resolve(ChartSource source, String range) {
-    Downloads downloads = new Downloads(vertx, allowed, proxies, source);
+    Downloads downloads = new Downloads(vertx, allowed, outbound, source);
     try {
       Set<String> versions =
           source.isRegistry() ? listTags(source, downloads) : readIndex(source, downloads).keySet();
@@ -120,7 +120,7 @@ public final class Repositories {
   }
 
   private byte[] download(ChartSource source, String version) {
-    Downloads downloads = new Downloads(vertx, allowed, proxies, source);
+    Downloads downloads = new Downloads(vertx, allowed, outbound, source);
     try {
       Offer offer =
           (source.isRegistry()

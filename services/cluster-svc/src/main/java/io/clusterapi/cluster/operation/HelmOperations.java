@@ -14,12 +14,12 @@ import io.clusterapi.cluster.planning.addon.HelmWork;
 import io.clusterapi.cluster.planning.state.StoredJson;
 import io.clusterapi.failure.ProductFault;
 import io.clusterapi.http.ServiceClient;
+import io.clusterapi.http.outbound.OutboundSettings;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.operation.OperationHandler;
 import io.clusterapi.loop.operation.OperationResult;
 import io.clusterapi.loop.operation.OperationTry;
 import io.clusterapi.loop.plan.ClusterKey;
-import io.clusterapi.loop.proxy.ProxyEnvironment;
 import io.clusterapi.workload.WorkloadConnection;
 import io.clusterapi.workload.api.WorkloadException;
 import io.smallrye.mutiny.Uni;
@@ -73,7 +73,7 @@ class HelmOperations {
         new AllowedSources(allowed.orElse(List.of()), mirrors.orElse(List.of()));
     this.repositories =
         Suppliers.memoize(
-            () -> new Repositories(vertx, sources, ProxyEnvironment.of(System.getenv())));
+            () -> new Repositories(vertx, sources, OutboundSettings.current().withProxy()));
     this.helm =
         new HelmProcess(
             new HelmFolders(Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath()),

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterapi.certificates.CertificateAuthority;
 import io.clusterapi.certificates.Tls;
 import io.clusterapi.embedded.test.ChartServer;
-import io.clusterapi.loop.proxy.ProxyEnvironment;
+import io.clusterapi.http.outbound.HttpClients;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,7 +55,7 @@ class RepositoriesTest {
     return new Repositories(
         vertx,
         new AllowedSources(Stream.of(servers).map(one -> one.url("https")).toList(), List.of()),
-        ProxyEnvironment.NONE);
+        HttpClients.DIRECT);
   }
 
   private ChartSource source(String scheme, String login) {

@@ -6,6 +6,7 @@ import io.clusterapi.controlplane.storage.ObjectStore;
 import io.clusterapi.controlplane.storage.S3Connection;
 import io.clusterapi.controlplane.storage.S3Requests;
 import io.clusterapi.controlplane.storage.S3Store;
+import io.clusterapi.http.outbound.OutboundSettings;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,7 +39,12 @@ record BackupDestination(BackupSettings settings, Vertx vertx)
         new S3Requests(bucket.address(), bucket.keyId().word(), bucket.secretKey().word());
     try {
       return new S3Store(
-          new S3Connection(vertx, bucket.ca().map(FileSetting::text), any -> true, CALL_TIMEOUT),
+          new S3Connection(
+              vertx,
+              OutboundSettings.current().forS3(),
+              bucket.ca().map(FileSetting::text),
+              any -> true,
+              CALL_TIMEOUT),
           requests,
           Optional.ofNullable(bucket.address().prefix));
     } catch (PemException e) {

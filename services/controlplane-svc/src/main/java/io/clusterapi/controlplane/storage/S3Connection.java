@@ -2,13 +2,15 @@ package io.clusterapi.controlplane.storage;
 
 import io.clusterapi.certificates.Pem;
 import io.clusterapi.certificates.Tls;
+import io.clusterapi.http.outbound.HttpClients;
+import io.clusterapi.http.outbound.OutboundClient;
+import io.netty.handler.proxy.ProxyConnectException;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
-import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.core.net.TrustOptions;
@@ -16,7 +18,6 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.nio.BufferOverflowException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +25,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import software.amazon.awssdk.http.SdkHttpRequest;
 
@@ -38,17 +40,18 @@ public final class S3Connection implements AutoCloseable {
   private static final Duration LIFE = Duration.ofHours(1);
   private static final int CONNECT_MILLIS = 10_000;
 
-  private final HttpClient client;
+  private final OutboundClient client;
   private final Duration callTimeout;
   private final long openedAt = System.nanoTime();
   private final Predicate<InetAddress> allowed;
   private int failures;
 
   /**
-   * @param authorities PEM text; empty for those that the JDK trusts
+   * @param authorities PEM text; empty for the default CAs
    */
   public S3Connection(
       Vertx vertx,
+      HttpClients outbound,
       Optional<String> authorities,
       Predicate<InetAddress> allowed,
       Duration callTimeout) {
@@ -59,7 +62,7 @@ public final class S3Connection implements AutoCloseable {
             .setMaxChunkSize(64 * 1024);
     authorities.ifPresent(
         pem -> options.setTrustOptions(TrustOptions.wrap(Tls.trustManager(Pem.certificates(pem)))));
-    this.client = vertx.createHttpClient(options);
+    this.client = outbound.create(vertx, options, new PoolOptions());
     this.allowed = allowed;
     this.callTimeout = callTimeout;
   }
@@ -72,15 +75,14 @@ public final class S3Connection implements AutoCloseable {
       throw new InterruptedIOException("the transfer took more than an hour");
     }
     RequestOptions options =
-        new RequestOptions()
-            .setMethod(HttpMethod.valueOf(signed.method().name()))
-            .setAbsoluteURI(signed.getUri().toString())
-            .setServer(resolve(signed))
+        client
+            .prepare(HttpMethod.valueOf(signed.method().name()), signed.getUri())
             .setFollowRedirects(false);
+    chooseServer(signed, options);
     signed.forEachHeader((name, values) -> options.putHeader(name, values.get(0)));
     CompletableFuture<S3Answer> answer = new CompletableFuture<>();
     client
-        .request(options)
+        .open(options)
         .onFailure(answer::completeExceptionally)
         .onSuccess(request -> exchange(request, body, answer));
     try {
@@ -101,31 +103,40 @@ public final class S3Connection implements AutoCloseable {
 
   /**
    * The client connects to the address that was checked; a second look-up could give another. After
-   * a failure it takes the name's next address.
+   * a failure it takes the name's next address. A proxy resolves the name itself, and may know
+   * names that this host does not.
    */
-  private SocketAddress resolve(SdkHttpRequest request) throws IOException {
+  private void chooseServer(SdkHttpRequest request, RequestOptions options) throws IOException {
+    boolean proxied = options.getProxyOptions() != null;
     InetAddress[] addresses;
     try {
       addresses = InetAddress.getAllByName(request.host());
     } catch (UnknownHostException e) {
+      if (proxied) {
+        return;
+      }
       throw new IOException(
           "the bucket's host name is unknown; check spec.s3.endpoint and spec.s3.pathStyle", e);
     }
     InetAddress address = addresses[failures % addresses.length];
-    if (!allowed.test(address)) {
+    if (!(proxied ? Stream.of(addresses) : Stream.of(address)).allMatch(allowed)) {
       throw new IOException(
           "spec.s3.endpoint leads to a link-local address; name another server, or ask the operator to list it in capi.snapshots.endpoints");
     }
-    return SocketAddress.inetSocketAddress(request.port(), address.getHostAddress());
+    if (!proxied) {
+      options.setServer(SocketAddress.inetSocketAddress(request.port(), address.getHostAddress()));
+    }
   }
 
-  private static void exchange(
+  private void exchange(
       HttpClientRequest request, Buffer body, CompletableFuture<S3Answer> answer) {
     request.exceptionHandler(answer::completeExceptionally);
     request
         .response()
+        .compose(response -> client.read(response, PIECE, 0))
+        .map(whole -> new S3Answer(whole.code(), whole.response().headers(), whole.body()))
         .onFailure(answer::completeExceptionally)
-        .onSuccess(response -> collect(response, answer));
+        .onSuccess(answer::complete);
     request.end(body);
     answer.whenComplete(
         (whole, failure) -> {
@@ -135,27 +146,15 @@ public final class S3Connection implements AutoCloseable {
         });
   }
 
-  private static void collect(HttpClientResponse response, CompletableFuture<S3Answer> answer) {
-    Buffer body = Buffer.buffer();
-    response.exceptionHandler(answer::completeExceptionally);
-    response.handler(
-        piece -> {
-          if (body.length() + piece.length() > PIECE) {
-            answer.completeExceptionally(new BufferOverflowException());
-          } else {
-            body.appendBuffer(piece);
-          }
-        });
-    response.endHandler(
-        end -> answer.complete(new S3Answer(response.statusCode(), response.headers(), body)));
-  }
-
   /** The failure's own message may hold bytes that the server sent. */
   private static String explain(Throwable failure) {
+    if (failure instanceof ProxyConnectException) {
+      return "the proxy did not connect to spec.s3.endpoint; ask the operator to check HTTPS_PROXY and NO_PROXY";
+    }
     if (failure instanceof SSLException) {
       return "TLS with spec.s3.endpoint failed; check its host name and spec.s3.caBundle";
     }
-    if (failure instanceof BufferOverflowException) {
+    if (failure instanceof OutboundClient.ResponseTooLarge) {
       return "spec.s3.endpoint sent more than was asked for; check that it is an S3 server";
     }
     return "the connection to spec.s3.endpoint failed; check the address and the server";

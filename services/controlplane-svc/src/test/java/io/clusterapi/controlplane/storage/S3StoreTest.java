@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterapi.certificates.CertificateAuthority;
+import io.clusterapi.certificates.Pem;
 import io.clusterapi.certificates.Tls;
+import io.clusterapi.http.outbound.HttpClients;
+import io.clusterapi.http.outbound.Proxy;
 import io.clusterapi.model.operations.SnapshotStoreSpec;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -38,6 +41,7 @@ class S3StoreTest {
   private Optional<String> trusted = Optional.of(AUTHORITY.certificatePem());
   private String certifiedName = "localhost";
   private boolean allowed = true;
+  private HttpClients outbound = HttpClients.DIRECT;
   private Duration timeout = CALL_TIMEOUT;
 
   @AfterAll
@@ -59,6 +63,45 @@ class S3StoreTest {
         .hasMessageContaining("307")
         .hasMessageNotContaining("inner");
     assertThat(calls).containsExactly("GET /etcd/p/a");
+  }
+
+  @Test
+  void aStoreIsReachedThroughTheProxyWithTheSharedCa() throws IOException {
+    int port =
+        VERTX
+            .createHttpServer()
+            .requestHandler(this::tunnel)
+            .listen(0, "127.0.0.1")
+            .toCompletionStage()
+            .toCompletableFuture()
+            .join()
+            .actualPort();
+    Proxy proxy = new Proxy(Proxy.Type.HTTP, "127.0.0.1", port, "", "");
+    outbound = new HttpClients(any -> Optional.of(proxy), Pem.certificates(trusted.orElseThrow()));
+    trusted = Optional.empty();
+    S3Store store = serve(request -> request.response().end("data"));
+
+    assertThat(store.open("a")).hasContent("data");
+    allowed = false;
+    assertThatThrownBy(() -> store.open("a")).hasMessageContaining("link-local");
+    assertThat(calls).containsExactly("CONNECT localhost", "GET /etcd/p/a");
+  }
+
+  private void tunnel(HttpServerRequest request) {
+    URI target = URI.create("//" + request.uri());
+    calls.add(request.method() + " " + target.getHost());
+    VERTX
+        .createNetClient()
+        .connect(target.getPort(), "127.0.0.1")
+        .onSuccess(
+            server ->
+                request
+                    .toNetSocket()
+                    .onSuccess(
+                        client -> {
+                          client.pipeTo(server);
+                          server.pipeTo(client);
+                        }));
   }
 
   @Test
@@ -314,7 +357,7 @@ class S3StoreTest {
     spec.bucket = "etcd";
     spec.pathStyle = true;
     return new S3Store(
-        new S3Connection(VERTX, trusted, address -> allowed, timeout),
+        new S3Connection(VERTX, outbound, trusted, address -> allowed, timeout),
         new S3Requests(spec, "id", "key"),
         Optional.of("p"),
         pauses::add);

@@ -1,6 +1,7 @@
 package io.clusterapi.gateway.access;
 
 import io.clusterapi.certificates.ReloadedFiles;
+import io.clusterapi.http.outbound.OutboundSettings;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -53,7 +54,8 @@ public final class Authentication {
   /** Accepts the tokens of an OpenID Connect issuer too. */
   public Authentication withIssuer(Vertx vertx, OidcSettings settings) {
     this.vertx = vertx;
-    this.oidc = Optional.of(new OidcTokens(settings, Clock.systemUTC()));
+    IssuerClient issuer = new IssuerClient(vertx, OutboundSettings.current().forOidc(), settings);
+    this.oidc = Optional.of(new OidcTokens(settings, issuer, Clock.systemUTC()));
     return this;
   }
 

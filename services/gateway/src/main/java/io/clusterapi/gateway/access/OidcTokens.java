@@ -1,15 +1,9 @@
 package io.clusterapi.gateway.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.clusterapi.certificates.Pem;
-import io.clusterapi.certificates.PemException;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.model.Mapper;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jboss.logging.Logger;
-import org.jose4j.http.Get;
 import org.jose4j.jwa.AlgorithmConstraints;
 import org.jose4j.jwk.HttpsJwks;
 import org.jose4j.jws.AlgorithmIdentifiers;
@@ -38,7 +31,6 @@ final class OidcTokens {
   private static final Logger LOG = Logger.getLogger(OidcTokens.class);
   private static final int MAX_CACHED_TOKENS = 1_000;
   private static final int CLOCK_SKEW_SECONDS = 30;
-  private static final int TIMEOUT_MILLIS = 5_000;
   private static final long KEYS_SURVIVE_AN_OUTAGE_SECONDS = 600;
   private static final int RETRY_AFTER_SECONDS = 5;
 
@@ -60,7 +52,7 @@ final class OidcTokens {
 
   private final OidcSettings settings;
   private final Clock clock;
-  private final Get get = new Get();
+  private final IssuerClient issuer;
   private JwtConsumer consumer;
 
   private record Known(User user, Instant until) {}
@@ -75,16 +67,10 @@ final class OidcTokens {
         }
       };
 
-  /**
-   * @throws IllegalStateException when the authority's file cannot be read
-   */
-  OidcTokens(OidcSettings settings, Clock clock) {
+  OidcTokens(OidcSettings settings, IssuerClient issuer, Clock clock) {
     this.settings = settings;
     this.clock = clock;
-    get.setConnectTimeout(TIMEOUT_MILLIS);
-    get.setReadTimeout(TIMEOUT_MILLIS);
-    get.setRetries(1);
-    settings.caFile().ifPresent(file -> get.setTrustedCertificates(certificates(file)));
+    this.issuer = issuer;
   }
 
   /** Whether a bearer token has the form of a JWT: three parts. */
@@ -160,7 +146,7 @@ final class OidcTokens {
     if (consumer == null) {
       HttpsJwks keys =
           new HttpsJwks(settings.keysUrl().isPresent() ? settings.keysUrl().get() : discover());
-      keys.setSimpleHttpGet(get);
+      keys.setSimpleHttpGet(issuer);
       keys.setRetainCacheOnErrorDuration(KEYS_SURVIVE_AN_OUTAGE_SECONDS);
       consumer =
           new JwtConsumerBuilder()
@@ -178,7 +164,7 @@ final class OidcTokens {
   /** Reads the address of the issuer's keys from its discovery document. */
   private String discover() throws IOException {
     String address = settings.issuer().replaceAll("/+$", "") + "/.well-known/openid-configuration";
-    JsonNode document = Mapper.json().readTree(get.get(address).getBody());
+    JsonNode document = Mapper.json().readTree(issuer.get(address).getBody());
     if (!document.path("issuer").asText().equals(settings.issuer())) {
       throw new IOException(
           "%s names the issuer \"%s\", which is not capi.oidc.issuer"
@@ -244,15 +230,5 @@ final class OidcTokens {
 
   private static List<Integer> codes(InvalidJwtException e) {
     return e.getErrorDetails().stream().map(error -> error.getErrorCode()).toList();
-  }
-
-  private static Collection<X509Certificate> certificates(String file) {
-    try {
-      return Pem.certificates(Files.readString(Path.of(file), StandardCharsets.ISO_8859_1));
-    } catch (IOException | PemException e) {
-      throw new IllegalStateException(
-          "capi.oidc.ca-file: cannot read certificates from " + file + " (" + e.getMessage() + ")",
-          e);
-    }
   }
 }

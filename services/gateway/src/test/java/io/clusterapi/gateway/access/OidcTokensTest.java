@@ -5,28 +5,46 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.clusterapi.http.outbound.HttpClients;
+import io.clusterapi.http.outbound.Proxy;
 import io.clusterapi.http.protocol.ApiFailure;
+import io.vertx.core.Vertx;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.jose4j.jws.JsonWebSignature;
 import org.jose4j.jwt.JwtClaims;
 import org.jose4j.keys.HmacKey;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class OidcTokensTest {
+  private static final Vertx VERTX = Vertx.vertx();
+
   private TestIssuer issuer;
   private OidcTokens tokens;
 
   @BeforeEach
   void start() throws Exception {
     issuer = new TestIssuer();
-    tokens = new OidcTokens(issuer.settings(), Clock.systemUTC());
+    tokens = tokens(issuer.settings(), Clock.systemUTC());
+  }
+
+  @AfterAll
+  static void closeClients() {
+    VERTX.close().toCompletionStage().toCompletableFuture().join();
+  }
+
+  private static OidcTokens tokens(OidcSettings settings, Clock clock) {
+    return new OidcTokens(settings, new IssuerClient(VERTX, HttpClients.DIRECT, settings), clock);
   }
 
   @AfterEach
@@ -44,12 +62,47 @@ class OidcTokensTest {
     assertThat(user.isAdmin()).isFalse();
   }
 
+  @Test
+  void theIssuersDocumentsAreReadThroughTheProxyAndARedirectKeepsItsScheme() throws Exception {
+    List<String> proxied = new CopyOnWriteArrayList<>();
+    Map<String, String> redirects =
+        Map.of("/old", "/new", "/other", issuer.url().replace("http:", "https:"));
+    int port =
+        VERTX
+            .createHttpServer()
+            .requestHandler(
+                request -> {
+                  proxied.add(request.uri());
+                  if (redirects.containsKey(request.path())) {
+                    request
+                        .response()
+                        .setStatusCode(302)
+                        .putHeader("Location", redirects.get(request.path()));
+                  }
+                  request.response().end("keys");
+                })
+            .listen(0, "127.0.0.1")
+            .toCompletionStage()
+            .toCompletableFuture()
+            .join()
+            .actualPort();
+    Proxy proxy = new Proxy(Proxy.Type.HTTP, "127.0.0.1", port, "", "");
+    IssuerClient client =
+        new IssuerClient(
+            VERTX, new HttpClients(any -> Optional.of(proxy), List.of()), issuer.settings());
+
+    assertThat(client.get(issuer.url() + "/old").getBody()).isEqualTo("keys");
+    assertThat(proxied).containsExactly(issuer.url() + "/old", issuer.url() + "/new");
+    assertThatThrownBy(() -> client.get(issuer.url() + "/other"))
+        .hasStackTraceContaining("answered 302");
+  }
+
   /** Some issuers, Apple's for one, write the claim as text. */
   @Test
   void anAddressNobodyHasConfirmedIsRefusedHoweverTheIssuerWritesIt() throws Exception {
     OidcSettings settings = issuer.settings();
     tokens =
-        new OidcTokens(
+        tokens(
             new OidcSettings(
                 settings.issuer(),
                 settings.clientId(),
@@ -122,7 +175,7 @@ class OidcTokensTest {
     assertThat(tokens.findCached("hash")).contains(user);
 
     OidcTokens later =
-        new OidcTokens(issuer.settings(), Clock.offset(Clock.systemUTC(), Duration.ofMinutes(6)));
+        tokens(issuer.settings(), Clock.offset(Clock.systemUTC(), Duration.ofMinutes(6)));
     later.check(issuer.sign(issuer.claims()), "hash");
     assertThat(later.findCached("hash")).isEmpty();
   }

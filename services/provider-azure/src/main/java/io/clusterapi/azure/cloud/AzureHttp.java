@@ -5,14 +5,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.failure.PlainWords;
 import io.clusterapi.http.WholeAnswer;
+import io.clusterapi.http.outbound.HttpClients;
+import io.clusterapi.http.outbound.OutboundClient;
 import io.clusterapi.loop.operation.Receipt;
-import io.clusterapi.loop.proxy.Proxy;
-import io.clusterapi.loop.proxy.ProxyEnvironment;
 import io.clusterapi.model.Mapper;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
@@ -31,22 +30,21 @@ public final class AzureHttp implements AutoCloseable {
    */
   private static final int MOST_HEADERS = 64 * 1024;
 
-  private final HttpClient client;
+  private final OutboundClient client;
   private final Duration timeout;
-  private final ProxyEnvironment proxies;
 
-  public AzureHttp(Vertx vertx, Duration timeout, ProxyEnvironment proxies) {
-    this(vertx, timeout, proxies, new HttpClientOptions());
+  public AzureHttp(Vertx vertx, Duration timeout, HttpClients outbound) {
+    this(vertx, timeout, outbound, new HttpClientOptions());
   }
 
   /**
    * @param options trust settings for a test's own server
    */
-  AzureHttp(Vertx vertx, Duration timeout, ProxyEnvironment proxies, HttpClientOptions options) {
+  AzureHttp(Vertx vertx, Duration timeout, HttpClients outbound, HttpClientOptions options) {
     this.timeout = timeout;
-    this.proxies = proxies;
     this.client =
-        vertx.createHttpClient(
+        outbound.create(
+            vertx,
             options
                 .setConnectTimeout(5_000)
                 .setKeepAlive(true)
@@ -62,7 +60,7 @@ public final class AzureHttp implements AutoCloseable {
    * @return fails with {@link ArmFailure} when Azure refuses
    */
   Uni<ArmAnswer> send(String method, String uri, Map<String, String> headers, String body) {
-    return send(method, uri, headers, body, proxies.proxyFor(URI.create(uri)));
+    return exchange(prepare(method, uri, headers), body).map(AzureHttp::read);
   }
 
   /**
@@ -70,23 +68,20 @@ public final class AzureHttp implements AutoCloseable {
    * would answer.
    */
   Uni<ArmAnswer> getFromHost(String uri, Map<String, String> headers) {
-    return send("GET", uri, headers, null, Optional.empty());
+    return exchange(prepare("GET", uri, headers).setProxyOptions(null), null).map(AzureHttp::read);
   }
 
-  private Uni<ArmAnswer> send(
-      String method, String uri, Map<String, String> headers, String body, Optional<Proxy> proxy) {
+  private RequestOptions prepare(String method, String uri, Map<String, String> headers) {
     RequestOptions options =
-        new RequestOptions()
-            .setMethod(HttpMethod.valueOf(method))
-            .setAbsoluteURI(uri)
-            .setTimeout(timeout.toMillis());
+        client.prepare(HttpMethod.valueOf(method), URI.create(uri)).setTimeout(timeout.toMillis());
     headers.forEach(options::putHeader);
-    proxy.map(Proxy::toVertx).ifPresent(options::setProxyOptions);
+    return options;
+  }
+
+  private Uni<WholeAnswer> exchange(RequestOptions options, String body) {
     Buffer content = body == null ? null : Buffer.buffer(body);
     return Uni.createFrom()
-        .completionStage(
-            () ->
-                WholeAnswer.of(client, options, content).map(AzureHttp::read).toCompletionStage());
+        .completionStage(() -> client.send(options, content).toCompletionStage());
   }
 
   /** Reads the end of a blob at a signed address. Its failures do not contain the address. */
@@ -107,19 +102,10 @@ public final class AzureHttp implements AutoCloseable {
 
   private Uni<WholeAnswer> readRange(String blob, long first, long last) {
     return Uni.createFrom()
-        .completionStage(
-            () -> {
-              RequestOptions options =
-                  new RequestOptions()
-                      .setAbsoluteURI(blob)
-                      .setTimeout(timeout.toMillis())
-                      .putHeader("Range", "bytes=" + first + "-" + last);
-              proxies
-                  .proxyFor(URI.create(blob))
-                  .map(Proxy::toVertx)
-                  .ifPresent(options::setProxyOptions);
-              return WholeAnswer.of(client, options, null).toCompletionStage();
-            })
+        .<WholeAnswer>deferred(
+            () ->
+                exchange(
+                    prepare("GET", blob, Map.of("Range", "bytes=" + first + "-" + last)), null))
         .invoke(
             answer -> {
               if (answer.code() != 206) {

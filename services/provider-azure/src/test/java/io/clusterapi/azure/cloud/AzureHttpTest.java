@@ -4,7 +4,7 @@ import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
 import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterapi.loop.proxy.ProxyEnvironment;
+import io.clusterapi.http.outbound.HttpClients;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import java.util.Map;
@@ -17,7 +17,7 @@ class AzureHttpTest {
       "https://management.azure.com/operations/1?c=" + "M".repeat(6 * 1024);
 
   private final Vertx vertx = Vertx.vertx();
-  private final AzureHttp http = new AzureHttp(vertx, CALL_TIMEOUT, ProxyEnvironment.NONE);
+  private final AzureHttp http = new AzureHttp(vertx, CALL_TIMEOUT, HttpClients.DIRECT);
   private final HttpServer server =
       vertx
           .createHttpServer()

@@ -68,7 +68,7 @@ class AzureProxyTest {
     return new AzureHttp(
         vertx,
         CALL_TIMEOUT,
-        proxy.environment(),
+        proxy.clients(),
         new HttpClientOptions().setTrustAll(true).setVerifyHost(false));
   }
 

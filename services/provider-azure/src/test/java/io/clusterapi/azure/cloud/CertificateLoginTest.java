@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterapi.azure.planning.CredentialSecret;
+import io.clusterapi.http.outbound.HttpClients;
 import io.clusterapi.loop.credential.CredentialChanges;
 import io.clusterapi.loop.credential.Logins;
-import io.clusterapi.loop.proxy.ProxyEnvironment;
 import io.clusterapi.loop.testing.LoginsInMemory;
 import io.clusterapi.model.infrastructure.azure.AzureClusterIdentity;
 import io.clusterapi.model.infrastructure.azure.AzureClusterIdentitySpec;
@@ -46,7 +46,7 @@ class CertificateLoginTest {
 
   @TempDir Path folder;
   private final Vertx vertx = Vertx.vertx();
-  private final AzureHttp http = new AzureHttp(vertx, CALL_TIMEOUT, ProxyEnvironment.NONE);
+  private final AzureHttp http = new AzureHttp(vertx, CALL_TIMEOUT, HttpClients.DIRECT);
   private final AzureClusterIdentity identity = new AzureClusterIdentity();
   private Simulator simulator;
 

@@ -3,9 +3,9 @@ package io.clusterapi.maas.cloud;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.clusterapi.http.WholeAnswer;
+import io.clusterapi.http.outbound.HttpClients;
+import io.clusterapi.http.outbound.OutboundClient;
 import io.clusterapi.loop.credential.Logins;
-import io.clusterapi.loop.proxy.Proxy;
-import io.clusterapi.loop.proxy.ProxyEnvironment;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.provider.driver.AccountIdentity;
 import io.clusterapi.provider.driver.CloudException;
@@ -18,7 +18,6 @@ import io.clusterapi.provider.part.Account;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
@@ -39,23 +38,22 @@ public final class MaasClient implements AutoCloseable {
   private final Clock clock;
   private final Logins logins;
   private final LimitedCalls calls;
-  private final HttpClient http;
-  private final ProxyEnvironment proxies;
+  private final OutboundClient http;
 
   public MaasClient(
       Vertx vertx,
-      ProxyEnvironment proxies,
+      HttpClients outbound,
       MaasSettings settings,
       Logins logins,
       RateLimiter limiter,
       Clock clock) {
     this.logins = logins;
-    this.proxies = proxies;
     this.settings = settings;
     this.clock = clock;
     this.calls = new LimitedCalls(limiter, MaasFailures::of);
     this.http =
-        vertx.createHttpClient(
+        outbound.create(
+            vertx,
             new HttpClientOptions().setConnectTimeout(5_000).setKeepAlive(true),
             new PoolOptions().setHttp1MaxSize(16));
   }
@@ -122,23 +120,19 @@ public final class MaasClient implements AutoCloseable {
             Uni.createFrom()
                 .completionStage(
                     () ->
-                        WholeAnswer.of(http, request(endpoint, key, method, path), content(body))
+                        http.send(request(endpoint, key, method, path), content(body))
                             .toCompletionStage())
                 .map(answer -> read(action, answer)),
         MaasFailures::findRefusal);
   }
 
   private RequestOptions request(URI endpoint, ApiKey key, HttpMethod method, String path) {
-    RequestOptions request =
-        new RequestOptions()
-            .setMethod(method)
-            .setAbsoluteURI(endpoint.toString().replaceAll("/+$", "") + "/api/2.0/" + path)
-            .setTimeout(settings.callTimeout().toMillis())
-            .putHeader("Accept", "application/json")
-            .putHeader("Content-Type", "application/x-www-form-urlencoded")
-            .putHeader("Authorization", key.authorization(clock.instant()));
-    proxies.proxyFor(endpoint).map(Proxy::toVertx).ifPresent(request::setProxyOptions);
-    return request;
+    return http.prepare(
+            method, URI.create(endpoint.toString().replaceAll("/+$", "") + "/api/2.0/" + path))
+        .setTimeout(settings.callTimeout().toMillis())
+        .putHeader("Accept", "application/json")
+        .putHeader("Content-Type", "application/x-www-form-urlencoded")
+        .putHeader("Authorization", key.authorization(clock.instant()));
   }
 
   private static Buffer content(Form form) {

@@ -49,7 +49,7 @@ class MaasProxyTest {
         MaasClient client =
             new MaasClient(
                 vertx,
-                proxy.environment(),
+                proxy.clients(),
                 settings,
                 new PretendCredentials().kept().logins(),
                 limiter,

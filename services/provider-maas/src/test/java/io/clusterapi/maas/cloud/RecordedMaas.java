@@ -4,7 +4,7 @@ import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.clusterapi.loop.proxy.ProxyEnvironment;
+import io.clusterapi.http.outbound.HttpClients;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.provider.contract.PretendCredentials;
 import io.clusterapi.provider.limit.RateLimiter;
@@ -84,7 +84,7 @@ final class RecordedMaas implements AutoCloseable {
             true);
     return new MaasClient(
         vertx,
-        ProxyEnvironment.NONE,
+        HttpClients.DIRECT,
         settings,
         new PretendCredentials().kept().logins(),
         new RateLimiter(scheduler, Clock.systemUTC()),

@@ -15,6 +15,8 @@ import io.clusterapi.controlplane.storage.S3Refusal;
 import io.clusterapi.controlplane.storage.S3Requests;
 import io.clusterapi.controlplane.storage.S3Store;
 import io.clusterapi.controlplane.storage.SnapshotArchive;
+import io.clusterapi.http.outbound.HttpClients;
+import io.clusterapi.http.outbound.OutboundSettings;
 import io.clusterapi.loop.credential.Credential;
 import io.clusterapi.loop.credential.Logins;
 import io.clusterapi.loop.credential.Origin;
@@ -48,6 +50,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 public class SnapshotStores {
   private final ResourceStore resources;
   private final Vertx vertx;
+  private final HttpClients outbound = OutboundSettings.current().forS3();
   private final Logins logins;
   private final Optional<String> root;
   private final AllowedEndpoints endpoints;
@@ -222,6 +225,7 @@ public class SnapshotStores {
         return new S3Store(
             new S3Connection(
                 vertx,
+                outbound,
                 Optional.ofNullable(s3.caBundle),
                 address -> endpoints.allows(s3.endpoint, address),
                 callTimeout),

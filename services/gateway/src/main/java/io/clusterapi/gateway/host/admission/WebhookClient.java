@@ -3,7 +3,7 @@ package io.clusterapi.gateway.host.admission;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.gateway.api.Answer;
-import io.clusterapi.http.WebhookCalls;
+import io.clusterapi.http.outbound.WebhookCalls;
 import io.clusterapi.model.Mapper;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -2,22 +2,20 @@ package io.clusterapi.gateway.page.session;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.gateway.access.Authentication;
+import io.clusterapi.gateway.access.IssuerClient;
 import io.clusterapi.gateway.access.OidcSettings;
 import io.clusterapi.gateway.access.User;
 import io.clusterapi.gateway.api.Answer;
-import io.clusterapi.http.WholeAnswer;
+import io.clusterapi.http.outbound.OutboundSettings;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.CookieSameSite;
-import io.vertx.core.http.HttpClient;
-import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
-import io.vertx.core.net.PemTrustOptions;
+import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -38,8 +36,6 @@ import org.jose4j.lang.HashUtil;
 final class CodeFlow {
   private static final Logger LOG = Logger.getLogger(CodeFlow.class);
   private static final Duration LIFE = Duration.ofMinutes(10);
-  private static final int TIMEOUT_MILLIS = 5_000;
-  private static final int MAX_WAITING_CALLS = 100;
 
   /** Lax, because the browser comes back from the issuer's site. */
   private static final HostCookie COOKIE = new HostCookie("capi-sign-in", CookieSameSite.LAX);
@@ -48,7 +44,7 @@ final class CodeFlow {
   private final SignInSettings settings;
   private final OidcSettings issuer;
   private final Authentication authentication;
-  private final HttpClient client;
+  private final IssuerClient client;
   private volatile Endpoints endpoints;
 
   /**
@@ -61,12 +57,7 @@ final class CodeFlow {
     this.settings = settings;
     this.issuer = settings.issuer().orElseThrow();
     this.authentication = authentication;
-    HttpClientOptions options = new HttpClientOptions().setConnectTimeout(TIMEOUT_MILLIS);
-    issuer
-        .caFile()
-        .ifPresent(file -> options.setTrustOptions(new PemTrustOptions().addCertPath(file)));
-    this.client =
-        vertx.createHttpClient(options, new PoolOptions().setMaxWaitQueueSize(MAX_WAITING_CALLS));
+    this.client = new IssuerClient(vertx, OutboundSettings.current().forOidc(), issuer);
   }
 
   /** Sets the flow's cookie, and returns the issuer's address for the browser. */
@@ -197,7 +188,8 @@ final class CodeFlow {
   }
 
   private Future<Answer> send(RequestOptions options, Buffer body) {
-    return WholeAnswer.of(client, options, body)
+    return client
+        .send(options, body)
         .map(whole -> Answer.parse(whole.code(), whole.body().getBytes(), List.of()))
         .recover(
             failure -> {
@@ -208,12 +200,8 @@ final class CodeFlow {
             });
   }
 
-  private static RequestOptions newRequest(HttpMethod method, String address) {
-    return new RequestOptions()
-        .setMethod(method)
-        .setAbsoluteURI(address)
-        .setTimeout(TIMEOUT_MILLIS)
-        .putHeader("Accept", "application/json");
+  private RequestOptions newRequest(HttpMethod method, String address) {
+    return client.prepare(method, URI.create(address)).putHeader("Accept", "application/json");
   }
 
   /** Only a code such as {@code access_denied} reaches the page, never free text. */

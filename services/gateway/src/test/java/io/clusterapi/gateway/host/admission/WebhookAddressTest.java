@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.http.WebhookCalls;
+import io.clusterapi.http.outbound.WebhookCalls;
 import org.junit.jupiter.api.Test;
 
 class WebhookAddressTest {

@@ -1,6 +1,6 @@
 package io.clusterapi.aws.cloud.client;
 
-import io.clusterapi.loop.proxy.ProxyEnvironment;
+import io.clusterapi.http.outbound.HttpClients;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.secret.KeptCredentials;
 import io.smallrye.mutiny.Uni;
@@ -54,7 +54,7 @@ public final class AwsClients implements AutoCloseable {
   /**
    * @param own credentials of the provider itself
    * @param identities the user's identities
-   * @param proxies choose the proxy of each call
+   * @param outbound has the proxies and the trusted CAs
    * @param clock tells when a session ends
    */
   public AwsClients(
@@ -62,12 +62,12 @@ public final class AwsClients implements AutoCloseable {
       AwsCredentialsProvider own,
       IdentitySource identities,
       KeptCredentials kept,
-      ProxyEnvironment proxies,
+      HttpClients outbound,
       Clock clock) {
     this.settings = settings;
     this.clock = clock;
     this.principals = new Principals(own, identities, this::tokens, kept, clock);
-    this.http = new ProxiedAsyncHttpClient(proxies);
+    this.http = new ProxiedAsyncHttpClient(outbound);
   }
 
   /**

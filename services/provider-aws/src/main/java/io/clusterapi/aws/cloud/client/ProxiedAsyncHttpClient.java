@@ -1,7 +1,7 @@
 package io.clusterapi.aws.cloud.client;
 
-import io.clusterapi.loop.proxy.Proxy;
-import io.clusterapi.loop.proxy.ProxyEnvironment;
+import io.clusterapi.http.outbound.HttpClients;
+import io.clusterapi.http.outbound.Proxy;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.nio.NioEventLoopGroup;
 import java.time.Duration;
@@ -21,7 +21,7 @@ import software.amazon.awssdk.http.nio.netty.SdkEventLoopGroup;
  * uses HTTP_PROXY for https addresses too, and ignores domains and ranges in NO_PROXY.
  */
 final class ProxiedAsyncHttpClient implements SdkAsyncHttpClient {
-  private final ProxyEnvironment proxies;
+  private final HttpClients outbound;
 
   /** Shared, because the SDK's own event loops take 2 s to close. */
   private final EventLoopGroup eventLoops = new NioEventLoopGroup(2);
@@ -29,14 +29,14 @@ final class ProxiedAsyncHttpClient implements SdkAsyncHttpClient {
   /** Clients by proxy; the empty key is for direct calls. */
   private final Map<Optional<Proxy>, SdkAsyncHttpClient> clients = new ConcurrentHashMap<>();
 
-  ProxiedAsyncHttpClient(ProxyEnvironment proxies) {
-    this.proxies = proxies;
+  ProxiedAsyncHttpClient(HttpClients outbound) {
+    this.outbound = outbound;
   }
 
   @Override
   public CompletableFuture<Void> execute(AsyncExecuteRequest request) {
     return clients
-        .computeIfAbsent(proxies.proxyFor(request.request().getUri()), this::client)
+        .computeIfAbsent(outbound.proxyFor(request.request().getUri()), this::client)
         .execute(withoutContinue(request));
   }
 
@@ -59,7 +59,9 @@ final class ProxiedAsyncHttpClient implements SdkAsyncHttpClient {
   }
 
   private SdkAsyncHttpClient client(Optional<Proxy> proxy) {
-    return NettyNioAsyncHttpClient.builder()
+    NettyNioAsyncHttpClient.Builder builder = NettyNioAsyncHttpClient.builder();
+    outbound.trustManagers().ifPresent(trust -> builder.tlsTrustManagersProvider(() -> trust));
+    return builder
         .maxConcurrency(64)
         .connectionTimeout(Duration.ofSeconds(5))
         .eventLoopGroup(SdkEventLoopGroup.create(eventLoops))

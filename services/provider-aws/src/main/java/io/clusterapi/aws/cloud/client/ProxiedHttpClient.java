@@ -1,7 +1,8 @@
 package io.clusterapi.aws.cloud.client;
 
-import io.clusterapi.loop.proxy.Proxy;
-import io.clusterapi.loop.proxy.ProxyEnvironment;
+import io.clusterapi.http.outbound.HttpClients;
+import io.clusterapi.http.outbound.OutboundSettings;
+import io.clusterapi.http.outbound.Proxy;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
@@ -21,14 +22,14 @@ import software.amazon.awssdk.utils.AttributeMap;
  * own clients and finds this one through {@link Service}.
  */
 public final class ProxiedHttpClient implements SdkHttpClient {
-  private final ProxyEnvironment proxies;
+  private final HttpClients outbound;
   private final AttributeMap defaults;
 
   /** Clients by proxy; the empty key is for direct calls. */
   private final Map<Optional<Proxy>, SdkHttpClient> clients = new ConcurrentHashMap<>();
 
-  ProxiedHttpClient(ProxyEnvironment proxies, AttributeMap defaults) {
-    this.proxies = proxies;
+  ProxiedHttpClient(HttpClients outbound, AttributeMap defaults) {
+    this.outbound = outbound;
     this.defaults = defaults;
   }
 
@@ -48,14 +49,14 @@ public final class ProxiedHttpClient implements SdkHttpClient {
   private static final class Builder implements SdkHttpClient.Builder<Builder> {
     @Override
     public SdkHttpClient buildWithDefaults(AttributeMap defaults) {
-      return new ProxiedHttpClient(ProxyEnvironment.of(System.getenv()), defaults);
+      return new ProxiedHttpClient(OutboundSettings.current().withProxy(), defaults);
     }
   }
 
   @Override
   public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
     return clients
-        .computeIfAbsent(proxies.proxyFor(request.httpRequest().getUri()), this::client)
+        .computeIfAbsent(outbound.proxyFor(request.httpRequest().getUri()), this::client)
         .prepareRequest(request);
   }
 
@@ -77,9 +78,9 @@ public final class ProxiedHttpClient implements SdkHttpClient {
                     .preemptiveBasicAuthenticationEnabled(true);
               }
             });
-    return ApacheHttpClient.builder()
-        .proxyConfiguration(configuration.build())
-        .buildWithDefaults(defaults);
+    ApacheHttpClient.Builder builder = ApacheHttpClient.builder();
+    outbound.trustManagers().ifPresent(trust -> builder.tlsTrustManagersProvider(() -> trust));
+    return builder.proxyConfiguration(configuration.build()).buildWithDefaults(defaults);
   }
 
   /** Refuses proxies that the SDK does not support. */

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.clusterapi.aws.cloud.instance.InstanceTypes;
-import io.clusterapi.loop.proxy.ProxyEnvironment;
+import io.clusterapi.http.outbound.HttpClients;
 import io.clusterapi.provider.contract.PretendCredentials;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.limit.RateLimiter;
@@ -64,7 +64,7 @@ class AwsPagesTest {
             () -> AwsBasicCredentials.create("AKIATEST", "secret"),
             null,
             new PretendCredentials().kept(),
-            ProxyEnvironment.NONE,
+            HttpClients.DIRECT,
             Clock.systemUTC());
     calls = new AwsCalls(clients, new RateLimiter(scheduler, Clock.systemUTC()));
   }

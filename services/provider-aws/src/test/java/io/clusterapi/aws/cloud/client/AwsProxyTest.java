@@ -4,7 +4,8 @@ import static io.clusterapi.embedded.test.Patience.CALL_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.clusterapi.loop.proxy.ProxyEnvironment;
+import io.clusterapi.http.outbound.HttpClients;
+import io.clusterapi.http.outbound.ProxyEnvironment;
 import io.clusterapi.provider.contract.LoopbackProxy;
 import io.clusterapi.provider.contract.PretendCredentials;
 import io.clusterapi.provider.part.Account;
@@ -12,6 +13,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import java.net.URI;
 import java.time.Clock;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -60,7 +62,7 @@ class AwsProxyTest {
     vertx.close().toCompletionStage().toCompletableFuture().join();
   }
 
-  private static AwsClients clients(URI endpoint, ProxyEnvironment proxies) {
+  private static AwsClients clients(URI endpoint, HttpClients outbound) {
     return new AwsClients(
         new AwsSettings(
             Optional.of(endpoint),
@@ -73,7 +75,7 @@ class AwsProxyTest {
         KEYS,
         null,
         new PretendCredentials().kept(),
-        proxies,
+        outbound,
         Clock.systemUTC());
   }
 
@@ -84,7 +86,7 @@ class AwsProxyTest {
 
   @Test
   void aCallToAwsGoesThroughATunnelOfTheProxy() {
-    try (AwsClients clients = clients(CLOUD, proxy.environment())) {
+    try (AwsClients clients = clients(CLOUD, proxy.clients())) {
       call(clients);
     }
     assertThat(proxy.heads())
@@ -97,7 +99,7 @@ class AwsProxyTest {
   @Test
   void aLocalCallUsesNoProxy() {
     URI here = URI.create("http://127.0.0.1:" + server.actualPort());
-    try (AwsClients clients = clients(here, proxy.environment())) {
+    try (AwsClients clients = clients(here, proxy.clients())) {
       call(clients);
     }
     assertThat(proxy.heads()).isEmpty();
@@ -110,7 +112,7 @@ class AwsProxyTest {
             .region(Region.EU_CENTRAL_1)
             .endpointOverride(CLOUD)
             .credentialsProvider(KEYS)
-            .httpClient(new ProxiedHttpClient(proxy.environment(), AttributeMap.empty()))
+            .httpClient(new ProxiedHttpClient(proxy.clients(), AttributeMap.empty()))
             .build()) {
       tokens.getCallerIdentity();
     }
@@ -134,7 +136,10 @@ class AwsProxyTest {
 
   @Test
   void anUnsupportedProxyIsNamed() {
-    ProxyEnvironment socks = ProxyEnvironment.of(Map.of("HTTP_PROXY", "socks5://127.0.0.1:1080"));
+    HttpClients socks =
+        new HttpClients(
+            ProxyEnvironment.of(Map.of("HTTP_PROXY", "socks5://127.0.0.1:1080"))::proxyFor,
+            List.of());
     try (AwsClients clients = clients(CLOUD, socks)) {
       assertThatThrownBy(() -> call(clients)).hasStackTraceContaining("only uses http proxies");
     }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterapi.http.WholeAnswer;
-import io.clusterapi.loop.proxy.ProxyEnvironment;
+import io.clusterapi.http.outbound.HttpClients;
 import io.clusterapi.provider.driver.AccountGuard;
 import io.clusterapi.provider.driver.AccountIdentity;
 import io.clusterapi.provider.secret.KeptCredentials;
@@ -49,13 +49,13 @@ final class VCenter {
 
   VCenter(
       Vertx vertx,
-      ProxyEnvironment proxies,
+      HttpClients outbound,
       VCenterAccount account,
       VSphereSettings settings,
       Credentials credentials,
       KeptCredentials kept) {
     this.address = settings.endpoint().orElseGet(account::address);
-    this.http = new VCenterHttp(vertx, proxies, address, account.thumbprint(), settings);
+    this.http = new VCenterHttp(vertx, outbound, address, account.thumbprint(), settings);
     this.passwords = new Passwords(account, address, credentials, kept);
     this.soap = new Session(passwords::current, this::login, this::soapLogout, "NotAuthenticated");
     this.rest = new Session(passwords::current, this::restLogin, this::restLogout, "HTTP 401");

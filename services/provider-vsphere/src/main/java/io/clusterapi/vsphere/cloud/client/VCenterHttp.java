@@ -1,12 +1,11 @@
 package io.clusterapi.vsphere.cloud.client;
 
 import io.clusterapi.http.WholeAnswer;
-import io.clusterapi.loop.proxy.Proxy;
-import io.clusterapi.loop.proxy.ProxyEnvironment;
+import io.clusterapi.http.outbound.HttpClients;
+import io.clusterapi.http.outbound.OutboundClient;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
@@ -19,30 +18,24 @@ import java.util.Map;
 final class VCenterHttp implements AutoCloseable {
   private static final int MOST_CONNECTIONS = 32;
 
-  private final HttpClient client;
+  private final OutboundClient client;
   private final URI address;
   private final Duration timeout;
-  private final ProxyEnvironment proxies;
 
   /**
    * @param thumbprint thumbprint of the certificate; empty to trust the authorities
    */
   VCenterHttp(
-      Vertx vertx,
-      ProxyEnvironment proxies,
-      URI address,
-      String thumbprint,
-      VSphereSettings settings) {
+      Vertx vertx, HttpClients outbound, URI address, String thumbprint, VSphereSettings settings) {
     this.address = address;
     this.timeout = settings.callTimeout();
-    this.proxies = proxies;
     HttpClientOptions options =
         new HttpClientOptions()
             .setConnectTimeout(Math.toIntExact(timeout.toMillis()))
             .setKeepAlive(true);
     Certificates.trust(options, thumbprint, settings.verifyCertificates());
     this.client =
-        vertx.createHttpClient(options, new PoolOptions().setHttp1MaxSize(MOST_CONNECTIONS));
+        outbound.create(vertx, options, new PoolOptions().setHttp1MaxSize(MOST_CONNECTIONS));
   }
 
   /**
@@ -51,18 +44,14 @@ final class VCenterHttp implements AutoCloseable {
    * @param body empty for none
    */
   Uni<WholeAnswer> send(HttpMethod method, String path, Map<String, String> headers, String body) {
-    URI target = address.resolve(path);
     RequestOptions request =
-        new RequestOptions()
-            .setMethod(method)
-            .setAbsoluteURI(target.toString())
-            .setTimeout(timeout.toMillis());
+        client.prepare(method, address.resolve(path)).setTimeout(timeout.toMillis());
     headers.forEach(request::putHeader);
-    proxies.proxyFor(target).map(Proxy::toVertx).ifPresent(request::setProxyOptions);
     return Uni.createFrom()
         .completionStage(
             () ->
-                WholeAnswer.of(client, request, body.isEmpty() ? null : Buffer.buffer(body))
+                client
+                    .send(request, body.isEmpty() ? null : Buffer.buffer(body))
                     .toCompletionStage());
   }
 

@@ -1,7 +1,7 @@
 package io.clusterapi.vsphere.cloud.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.clusterapi.loop.proxy.ProxyEnvironment;
+import io.clusterapi.http.outbound.HttpClients;
 import io.clusterapi.provider.driver.AccountIdentity;
 import io.clusterapi.provider.driver.LimitedCalls;
 import io.clusterapi.provider.driver.Repetition;
@@ -33,7 +33,7 @@ public final class VSphereCalls implements AutoCloseable {
 
   public VSphereCalls(
       Vertx vertx,
-      ProxyEnvironment proxies,
+      HttpClients outbound,
       VSphereSettings settings,
       Credentials credentials,
       KeptCredentials kept,
@@ -44,7 +44,7 @@ public final class VSphereCalls implements AutoCloseable {
         new VCenters(
             account ->
                 new VCenter(
-                    vertx, proxies, VCenterAccount.of(account), settings, credentials, kept),
+                    vertx, outbound, VCenterAccount.of(account), settings, credentials, kept),
             scheduler,
             System::nanoTime);
   }

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.clusterapi.http.outbound.HttpClients;
 import io.clusterapi.loop.credential.Origin;
-import io.clusterapi.loop.proxy.ProxyEnvironment;
 import io.clusterapi.provider.contract.PretendCredentials;
 import io.clusterapi.vsphere.planning.VCenterAccount;
 import io.smallrye.mutiny.Uni;
@@ -62,7 +62,7 @@ class TaskWatchTest {
     VCenter vcenter =
         new VCenter(
             vertx,
-            ProxyEnvironment.NONE,
+            HttpClients.DIRECT,
             new VCenterAccount("vcenter", "", "", ""),
             settings,
             account ->

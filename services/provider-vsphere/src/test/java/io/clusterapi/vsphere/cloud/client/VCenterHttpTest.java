@@ -5,7 +5,7 @@ import static io.clusterapi.embedded.test.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.clusterapi.loop.proxy.ProxyEnvironment;
+import io.clusterapi.http.outbound.HttpClients;
 import io.clusterapi.provider.contract.LoopbackProxy;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -94,7 +94,7 @@ class VCenterHttpTest {
     vertx.close().toCompletionStage().toCompletableFuture().join();
   }
 
-  private String answer(ProxyEnvironment proxies, URI address, String trusted, boolean verify) {
+  private String answer(HttpClients outbound, URI address, String trusted, boolean verify) {
     VSphereSettings settings =
         new VSphereSettings(
             Optional.empty(),
@@ -104,7 +104,7 @@ class VCenterHttpTest {
             "*",
             verify,
             CALL_TIMEOUT);
-    try (VCenterHttp http = new VCenterHttp(vertx, proxies, address, trusted, settings)) {
+    try (VCenterHttp http = new VCenterHttp(vertx, outbound, address, trusted, settings)) {
       return http.send(HttpMethod.POST, "/sdk", Map.of(), "question")
           .await()
           .atMost(PATIENCE)
@@ -115,7 +115,7 @@ class VCenterHttpTest {
 
   private String direct(String trusted, boolean verify) {
     URI address = URI.create("https://127.0.0.1:" + server.actualPort() + "/");
-    return answer(ProxyEnvironment.NONE, address, trusted, verify);
+    return answer(HttpClients.DIRECT, address, trusted, verify);
   }
 
   @Test
@@ -138,8 +138,7 @@ class VCenterHttpTest {
   @Test
   void aCallUsesATunnelOfTheEnvironmentsProxy() {
     try (LoopbackProxy proxy = new LoopbackProxy(vertx, server.actualPort())) {
-      assertThat(answer(proxy.environment(), VCENTER, thumbprint, true))
-          .isEqualTo("vcenter.example");
+      assertThat(answer(proxy.clients(), VCENTER, thumbprint, true)).isEqualTo("vcenter.example");
       assertThat(proxy.heads())
           .singleElement()
           .asString()

@@ -2,7 +2,7 @@ package io.clusterapi.vsphere.cloud.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterapi.loop.proxy.ProxyEnvironment;
+import io.clusterapi.http.outbound.HttpClients;
 import io.clusterapi.provider.contract.PretendCredentials;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.vsphere.planning.VCenterAccount;
@@ -34,7 +34,7 @@ class VCentersTest {
             made.add(account);
             return new VCenter(
                 vertx,
-                ProxyEnvironment.NONE,
+                HttpClients.DIRECT,
                 VCenterAccount.of(account),
                 new VSphereSettings(
                     Optional.of(URI.create("http://127.0.0.1:1/")),

@@ -1,4 +1,4 @@
-package io.clusterapi.loop.proxy;
+package io.clusterapi.http.outbound;
 
 import io.netty.handler.ipfilter.IpFilterRuleType;
 import io.netty.handler.ipfilter.IpSubnetFilterRule;

@@ -1,13 +1,12 @@
-package io.clusterapi.http;
+package io.clusterapi.http.outbound;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.http.WholeAnswer;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
-import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
@@ -41,7 +40,7 @@ public final class WebhookCalls {
   private record Ends(String caBundle, Optional<X509KeyManager> identity) {}
 
   /** A client for each {@code caBundle}, the least recently used first. */
-  private final Map<Ends, HttpClient> clients = new LinkedHashMap<>(16, 0.75f, true);
+  private final Map<Ends, OutboundClient> clients = new LinkedHashMap<>(16, 0.75f, true);
 
   public WebhookCalls(Vertx vertx, String userAgent) {
     this(vertx, userAgent, Optional::empty);
@@ -96,42 +95,29 @@ public final class WebhookCalls {
             .putHeader("Accept", JSON)
             .putHeader("User-Agent", userAgent);
     server.ifPresent(options::setServer);
-    HttpClient client = clientFor(caBundle);
+    OutboundClient client = clientFor(caBundle);
     Promise<WholeAnswer> answer = Promise.promise();
     long timer =
         vertx.setTimer(
             seconds * 1_000L, over -> answer.tryFail("no answer within %d s".formatted(seconds)));
     answer.future().onComplete(done -> vertx.cancelTimer(timer));
     client
-        .request(options.setConnectTimeout(seconds * 1_000L))
+        .open(options.setConnectTimeout(seconds * 1_000L))
         .compose(
             request -> {
               answer.future().onFailure(failure -> request.reset());
               return request
                   .send(Buffer.buffer(body))
-                  .onSuccess(response -> collect(response, answer));
+                  .compose(response -> client.read(response, MAX_ANSWER_BYTES, 0));
             })
+        .onSuccess(answer::tryComplete)
         .onFailure(answer::tryFail);
     return answer.future();
   }
 
-  private static void collect(HttpClientResponse response, Promise<WholeAnswer> answer) {
-    Buffer body = Buffer.buffer();
-    response.handler(
-        chunk -> {
-          if (body.length() + chunk.length() > MAX_ANSWER_BYTES) {
-            answer.tryFail("the answer has more than %d bytes".formatted(MAX_ANSWER_BYTES));
-          } else {
-            body.appendBuffer(chunk);
-          }
-        });
-    response.exceptionHandler(answer::tryFail);
-    response.endHandler(end -> answer.tryComplete(new WholeAnswer(response, body)));
-  }
-
-  private synchronized HttpClient clientFor(String caBundle) {
+  private synchronized OutboundClient clientFor(String caBundle) {
     Ends ends = new Ends(caBundle, identity.get());
-    HttpClient client = clients.get(ends);
+    OutboundClient client = clients.get(ends);
     if (client == null) {
       HttpClientOptions options = new HttpClientOptions().setSsl(true).setKeepAliveTimeout(30);
       ends.identity().ifPresent(keys -> options.setKeyCertOptions(KeyCertOptions.wrap(keys)));
@@ -140,7 +126,7 @@ public final class WebhookCalls {
             new PemTrustOptions()
                 .addCertValue(Buffer.buffer(Base64.getMimeDecoder().decode(caBundle))));
       }
-      client = vertx.createHttpClient(options, new PoolOptions().setHttp1MaxSize(64));
+      client = HttpClients.DIRECT.create(vertx, options, new PoolOptions().setHttp1MaxSize(64));
       clients.put(ends, client);
       if (clients.size() > MAX_CLIENTS) {
         clients.remove(clients.keySet().iterator().next()).close();

@@ -1,4 +1,4 @@
-package io.clusterapi.loop.proxy;
+package io.clusterapi.http.outbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -30,7 +30,8 @@ class ProxyEnvironmentTest {
 
   @Test
   void withoutVariablesEveryCallIsDirect() {
-    assertThat(proxy(ProxyEnvironment.NONE, "https://management.azure.com/")).isEqualTo("none");
+    assertThat(proxy(ProxyEnvironment.of(Map.of()), "https://management.azure.com/"))
+        .isEqualTo("none");
   }
 
   @Test

@@ -1,4 +1,4 @@
-package io.clusterapi.loop.proxy;
+package io.clusterapi.http.outbound;
 
 import java.net.URI;
 import java.util.List;
@@ -22,8 +22,6 @@ import java.util.stream.Stream;
  * </ul>
  */
 public final class ProxyEnvironment {
-  /** Uses no proxy for any call. */
-  public static final ProxyEnvironment NONE = of(Map.of());
 
   private final Optional<Proxy> http;
   private final Optional<Proxy> https;

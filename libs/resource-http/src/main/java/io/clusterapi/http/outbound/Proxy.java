@@ -1,4 +1,4 @@
-package io.clusterapi.loop.proxy;
+package io.clusterapi.http.outbound;
 
 import io.vertx.core.net.ProxyOptions;
 import io.vertx.core.net.ProxyType;

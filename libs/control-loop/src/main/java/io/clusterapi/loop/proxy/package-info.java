@@ -1,2 +1,0 @@
-/** Chooses the proxy for calls to a cloud. */
-package io.clusterapi.loop.proxy;
