@@ -145,7 +145,10 @@ io.clusterapi:
       notes: [string]
   FieldChange: {required: [path], properties: {path: string, before: any, after: any, hidden: boolean}}
 
-  CheckRequest: {description: One Cluster and its objects., required: [objects], properties: {objects: {type: array, maxItems: 100, items: AnyObject}}}
+  CheckRequest:
+    description: One Cluster and its objects. With search, the findings list the cloud resources of a cluster of clusterctl qualify.
+    required: [objects]
+    properties: {objects: {type: array, maxItems: 100, items: AnyObject}, search: boolean}
   CheckReport:
     description: The findings of clusterctl check. A result is passed, unknown or failed.
     properties:

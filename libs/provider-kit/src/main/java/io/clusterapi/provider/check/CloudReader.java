@@ -16,6 +16,9 @@ public interface CloudReader extends AutoCloseable {
   /** The answer has the query's type. A failure is classified. */
   Uni<?> read(Account account, Query<?> query);
 
+  /** The searches for the resources of a cluster with a unique name. */
+  List<ResourceSearch> searches(Account account, String cluster);
+
   /** Forgets the credentials of the check. */
   @Override
   default void close() {}

@@ -107,6 +107,10 @@ public final class ClusterCheck {
       if (CheckReport.of(findings).result() != Finding.Result.PASSED) {
         return false;
       }
+      if (request.search()) {
+        search(reader, answers, cluster);
+        return true;
+      }
       List<Supplier<List<Finding>>> rights =
           askAll(rules.rights(cluster, stored, this::neededRights, snapshot), cluster, answers);
       Optional<Sketch> sketch =
@@ -119,6 +123,14 @@ public final class ClusterCheck {
       rights.forEach(answer -> findings.addAll(answer.get()));
       return sketch.isPresent();
     }
+  }
+
+  private void search(CloudReader reader, Answers answers, Site cluster) {
+    List<Supplier<List<Finding>>> started =
+        reader.searches(cluster.account(), snapshot.cluster()).stream()
+            .map(search -> search.start(answers, cluster))
+            .toList();
+    started.forEach(answer -> findings.addAll(answer.get()));
   }
 
   private boolean follow(Inquiry inquiry, Site cluster, Answers answers) {

@@ -21,6 +21,12 @@ public final class Subjects {
   public static final String PLACEMENT = "placement";
   public static final String MACHINES = "machines";
 
+  /** A type of cloud resource that a search has covered. */
+  public static final String SEARCH = "search";
+
+  /** A cloud resource that a search has found. */
+  public static final String RESOURCE = "resource";
+
   /** All that a check has left out. */
   public static final String CLOUD = "cloud";
 

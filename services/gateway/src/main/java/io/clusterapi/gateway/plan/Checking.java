@@ -41,6 +41,7 @@ final class Checking {
 
   private final UserView view;
   private final String namespace;
+  private final boolean search;
   private final BiFunction<Owner, CheckRequest, Future<Answer>> providers;
   private final List<Finding> findings = new ArrayList<>();
 
@@ -50,9 +51,13 @@ final class Checking {
   private Optional<ClassFields> ofClass = Optional.empty();
 
   Checking(
-      UserView view, String namespace, BiFunction<Owner, CheckRequest, Future<Answer>> providers) {
+      UserView view,
+      String namespace,
+      boolean search,
+      BiFunction<Owner, CheckRequest, Future<Answer>> providers) {
     this.view = view;
     this.namespace = namespace;
+    this.search = search;
     this.providers = providers;
   }
 
@@ -200,7 +205,8 @@ final class Checking {
         new CheckRequest(
             cluster,
             owners.stream().flatMap(one -> MachineGroup.of(one).stream()).toList(),
-            objects.stream().filter(one -> isRead(one, owner)).toList());
+            objects.stream().filter(one -> isRead(one, owner)).toList(),
+            search);
     Answer answer =
         providers.apply(owner, request).toCompletionStage().toCompletableFuture().join();
     if (!answer.ok()) {

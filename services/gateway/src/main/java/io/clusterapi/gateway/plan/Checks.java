@@ -49,11 +49,11 @@ public final class Checks implements Endpoint {
   @Override
   public Future<Answer> answer(User user, ApiPath path, byte[] body) {
     return queues.enqueue(
-        user.name(),
-        () -> check(user, path.namespace().orElseThrow(), Bodies.json(body).path("objects")));
+        user.name(), () -> check(user, path.namespace().orElseThrow(), Bodies.json(body)));
   }
 
-  private Answer check(User user, String namespace, JsonNode objects) {
+  private Answer check(User user, String namespace, JsonNode request) {
+    JsonNode objects = request.path("objects");
     if (!objects.isArray()
         || objects.size() > MAX_OBJECTS
         || !objects.valueStream().allMatch(JsonNode::isObject)) {
@@ -66,8 +66,17 @@ public final class Checks implements Endpoint {
     if (clusters != 1) {
       throw ApiFailure.badRequest("wanted one Cluster among the objects, found " + clusters);
     }
+    boolean search = request.path("search").asBoolean();
+    if (search
+        && manifests.stream()
+            .anyMatch(
+                one ->
+                    Planning.kindOf(one).equals("Cluster")
+                        && !CheckRequest.isSearchable(Planning.nameOf(one)))) {
+      throw ApiFailure.badRequest("search: allowed only for the Cluster of a qualification");
+    }
     List<Finding> findings =
-        new Checking(new UserView(services, user), namespace, providers).run(manifests);
+        new Checking(new UserView(services, user), namespace, search, providers).run(manifests);
     return new Answer(200, Mapper.valueToTree(CheckReport.of(findings)));
   }
 }

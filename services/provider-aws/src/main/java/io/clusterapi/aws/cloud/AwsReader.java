@@ -15,6 +15,7 @@ import io.clusterapi.aws.planning.AddonRights;
 import io.clusterapi.aws.planning.AwsCheck;
 import io.clusterapi.aws.planning.AwsQuotas;
 import io.clusterapi.provider.check.CloudReader;
+import io.clusterapi.provider.check.ResourceSearch;
 import io.clusterapi.provider.check.planning.Query;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.LimitedCalls;
@@ -56,6 +57,11 @@ public final class AwsReader implements CloudReader {
         new BalancerSubnetDriver(calls),
         new RoleDriver(calls),
         new ImageDriver(calls));
+  }
+
+  @Override
+  public List<ResourceSearch> searches(Account account, String cluster) {
+    return new AwsSearches(calls, account, cluster).all();
   }
 
   @Override

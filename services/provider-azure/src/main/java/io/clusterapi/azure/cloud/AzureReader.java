@@ -5,11 +5,13 @@ import io.clusterapi.azure.planning.ArmType;
 import io.clusterapi.azure.planning.AzureCheck;
 import io.clusterapi.azure.planning.AzureQuotas;
 import io.clusterapi.azure.planning.AzureRights;
+import io.clusterapi.azure.planning.AzureTags;
 import io.clusterapi.azure.planning.CredentialSecret;
 import io.clusterapi.azure.planning.aks.AksQueries;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.infrastructure.azure.AzureClusterIdentity;
 import io.clusterapi.provider.check.CloudReader;
+import io.clusterapi.provider.check.ResourceSearch;
 import io.clusterapi.provider.check.planning.Query;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.LimitedCalls;
@@ -28,6 +30,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Answers the questions of one check. */
 public final class AzureReader implements CloudReader {
@@ -75,6 +79,42 @@ public final class AzureReader implements CloudReader {
   @Override
   public List<PartDriver> drivers() {
     return List.of(new ZonesDriver(offers), new SizeDriver(offers));
+  }
+
+  @Override
+  public List<ResourceSearch> searches(Account account, String cluster) {
+    return Stream.of(
+            Map.entry("resource groups", ArmType.GROUP),
+            Map.entry("virtual machines", ArmType.MACHINE),
+            Map.entry("disks", ArmType.DISK),
+            Map.entry("availability sets", ArmType.AVAILABILITY_SET),
+            Map.entry("network interfaces", ArmType.INTERFACE),
+            Map.entry("virtual networks", ArmType.NETWORK),
+            Map.entry("security groups", ArmType.SECURITY_GROUP),
+            Map.entry("route tables", ArmType.ROUTE_TABLE),
+            Map.entry("NAT gateways", ArmType.NAT_GATEWAY),
+            Map.entry("public IP addresses", ArmType.PUBLIC_ADDRESS),
+            Map.entry("load balancers", ArmType.LOAD_BALANCER))
+        .map(
+            type ->
+                new ResourceSearch(type.getKey(), () -> search(account, type.getValue(), cluster)))
+        .toList();
+  }
+
+  /** Finds what has the cluster's tag, or has its name in the resource ID, as untagged disks do. */
+  private Uni<List<String>> search(Account account, ArmType type, String cluster) {
+    String subscription = ArmCalls.subscription(account);
+    String path =
+        type == ArmType.GROUP
+            ? "/subscriptions/" + subscription + "/resourcegroups"
+            : type.listIn(subscription);
+    Predicate<ObjectNode> ofCluster =
+        one ->
+            AzureTags.isOwned(one, cluster)
+                || ArmType.key(one.path("id").asText()).contains(cluster);
+    return calls
+        .list(account, type, path)
+        .map(all -> all.stream().filter(ofCluster).map(one -> one.path("id").asText()).toList());
   }
 
   @Override

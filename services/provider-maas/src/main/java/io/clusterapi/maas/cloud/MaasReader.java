@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.clusterapi.maas.planning.MaasCheck;
 import io.clusterapi.provider.check.CloudReader;
+import io.clusterapi.provider.check.ResourceSearch;
 import io.clusterapi.provider.check.planning.Query;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
@@ -17,6 +18,13 @@ import java.util.function.Function;
 
 /** Answers the questions of a check. MAAS has one key for all clusters. */
 public record MaasReader(MaasClient maas) implements CloudReader {
+  @Override
+  public List<ResourceSearch> searches(Account account, String cluster) {
+    return List.of(
+        ResourceSearch.ofHosts("machines", new MaasHostInventory(maas, account), account, cluster),
+        new ResourceSearch("DNS names", () -> findNames(account, cluster)));
+  }
+
   @Override
   public Uni<?> read(Account account, Query<?> query) {
     if (query instanceof MaasCheck.FindImage wanted) {
@@ -72,5 +80,15 @@ public record MaasReader(MaasClient maas) implements CloudReader {
                 CloudException.is(failure, Category.NOT_FOUND)
                     || CloudException.is(failure, Category.UNAUTHORIZED))
         .recoverWithItem(MissingNode.getInstance());
+  }
+
+  private Uni<List<String>> findNames(Account account, String cluster) {
+    return maas.get(account, "Listing the names", "dnsresources/", Form.NONE)
+        .map(
+            all ->
+                all.valueStream()
+                    .map(one -> one.path("fqdn").asText())
+                    .filter(name -> name.startsWith(cluster))
+                    .toList());
   }
 }

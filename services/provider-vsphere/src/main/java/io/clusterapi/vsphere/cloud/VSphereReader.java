@@ -2,6 +2,7 @@ package io.clusterapi.vsphere.cloud;
 
 import io.clusterapi.loop.fairness.SharedAnswer;
 import io.clusterapi.provider.check.CloudReader;
+import io.clusterapi.provider.check.ResourceSearch;
 import io.clusterapi.provider.check.planning.Query;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.limit.SteadyClock;
@@ -45,6 +46,16 @@ public final class VSphereReader implements CloudReader {
   @Override
   public List<PartDriver> drivers() {
     return List.of(new ZoneDriver(calls, clock));
+  }
+
+  @Override
+  public List<ResourceSearch> searches(Account account, String cluster) {
+    return List.of(
+        ResourceSearch.ofHosts(
+            "virtual machines",
+            new VSphereHostInventory(calls, Clock.systemUTC()),
+            account,
+            cluster));
   }
 
   @Override
