@@ -6,6 +6,7 @@ import io.clusterapi.clusterctl.command.access.PrintCredential;
 import io.clusterapi.clusterctl.command.access.Rotate;
 import io.clusterapi.clusterctl.command.cluster.Describe;
 import io.clusterapi.clusterctl.command.cluster.GatherBundle;
+import io.clusterapi.clusterctl.command.cluster.Validate;
 import io.clusterapi.clusterctl.command.generate.Convert;
 import io.clusterapi.clusterctl.command.generate.Generate;
 import io.clusterapi.clusterctl.command.move.BackupCommand;
@@ -55,8 +56,10 @@ public final class Clusterctl implements Runnable {
       List.of(
           new Task(
               "Create clusters",
-              List.of(Generate.class, Check.class, Topology.class, Convert.class)),
-          new Task("Inspect clusters", List.of(Get.class, Describe.class, GatherBundle.class)),
+              List.of(Generate.class, Check.class, Topology.class, Convert.class, Qualify.class)),
+          new Task(
+              "Inspect clusters",
+              List.of(Get.class, Describe.class, Validate.class, GatherBundle.class)),
           new Task(
               "Change and protect clusters",
               List.of(Upgrade.class, Rollout.class, Snapshot.class, Rotate.class, Delete.class)),

@@ -137,7 +137,7 @@ public record ClusterFollower(ApiClient api, String namespace, String name, Dura
         patch);
   }
 
-  private static boolean mayPass(Failure failure) {
+  static boolean mayPass(Failure failure) {
     return !(failure instanceof ApiFailure refusal)
         || refusal.code() >= 500
         || refusal.code() == 409

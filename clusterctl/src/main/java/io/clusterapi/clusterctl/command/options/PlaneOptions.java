@@ -6,6 +6,7 @@ import io.clusterapi.model.rollout.HeldEdits;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** Options of every command that calls the management API. */
@@ -40,5 +41,13 @@ public class PlaneOptions {
   public List<Path> files(Terminal terminal) {
     return Kubeconfig.find(
         Optional.ofNullable(kubeconfig), terminal.environment(), terminal.workingDirectory());
+  }
+
+  /** These options, for another command. */
+  public List<String> asArguments() {
+    return Stream.concat(
+            Stream.ofNullable(kubeconfig).map(file -> "--kubeconfig=" + file),
+            Stream.ofNullable(context).map(name -> "--kubeconfig-context=" + name))
+        .toList();
   }
 }

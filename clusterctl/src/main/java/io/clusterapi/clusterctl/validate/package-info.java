@@ -1,0 +1,2 @@
+/** Tests a workload cluster by running Pods in it. */
+package io.clusterapi.clusterctl.validate;
