@@ -116,6 +116,7 @@ class FirstClusterTest {
     TestCluster cluster = new TestCluster(stack, "default", "first-" + cloud);
     try (Reader reader = open(cloud)) {
       reader.follow(MAKING.subList(1, MAKING.size()));
+      reader.take(Page.read(PAGE).steps("Validate the cluster").get(0).endingWith(3));
       List<String> zones = listZones(cluster.awaitReady(1, 2));
       assertThat(zones).hasSize(List.of("aws", "azure").contains(cloud) ? 2 : 1);
 
