@@ -61,6 +61,9 @@ class AwsBalancersTest extends OnSimulator<AwsFixture> {
     run.create();
     assertThat(balancer().scheme()).isEqualTo("internal");
     assertThat(balancer().healthCheck().target()).isEqualTo("HTTPS:6443/readyz");
+    assertThat(balancer().healthCheck().interval() * balancer().healthCheck().healthyThreshold())
+        .as("seconds until an API server gets traffic")
+        .isEqualTo(10);
     assertThat(balancer().subnets())
         .containsExactly(run.clusterParts().get("subnet-private-eu-central-1a").id());
     run.delete();

@@ -257,6 +257,7 @@ final class BalancerParts {
             Ipv6.isEnabled(object.getSpec()) ? true : null));
   }
 
+  /** The health check must pass quickly: kubeadm init waits only a minute for the endpoint. */
   private PartSpec classic(List<String> subnets, String group) {
     HealthCheck check = declared.healthCheck == null ? new HealthCheck() : declared.healthCheck;
     String protocol = checkProtocol();
@@ -272,10 +273,10 @@ final class BalancerParts {
             apiPort,
             new Params.ClassicCheck(
                 target,
-                interval(check.intervalSeconds, check.timeoutSeconds, 10),
-                timeout(check.intervalSeconds, check.timeoutSeconds, 5),
-                number(check.thresholdCount, 5),
-                number(check.unhealthyThresholdCount, 3)),
+                interval(check.intervalSeconds, check.timeoutSeconds, 5),
+                timeout(check.intervalSeconds, check.timeoutSeconds, 4),
+                number(check.thresholdCount, 2),
+                number(check.unhealthyThresholdCount, 6)),
             subnets,
             groups(group),
             tags.of(which.key(KEY_LOAD_BALANCER), "apiserver", name()),
