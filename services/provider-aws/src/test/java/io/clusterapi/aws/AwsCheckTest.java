@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.aws.cloud.AwsReader;
 import io.clusterapi.aws.planning.AwsCheck;
+import io.clusterapi.model.check.Finding;
 import io.clusterapi.model.check.Subjects;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.provider.check.CloudCheck;
@@ -199,5 +200,24 @@ servicequotas:GetServiceQuota | quota
 
   private UsersNetwork network() {
     return new UsersNetwork(fixture.clients(cloud.simulator()).ec2(AwsFixture.ACCOUNT));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+    instanceType: m9i.xlarge | such as m7i.xlarge, m6i.xlarge
+    instanceType: m9g.large | such as m7g.large, m6g.large
+    ami: {id: ami-00000bad} | (capa-ami-ubuntu-24.04-v1.35.3-
+    imageLookupFormat: 'capa-ami-{{.BaseOS}}-?{{.K8sVersion}}7-*' | versions 1.35.17, 1.35.7
+    """)
+  void anUnavailableTypeOrImageGetsAlternatives(String patch, String advice) {
+    assertThat(check("AWSMachineTemplate", patch))
+        .filteredOn(finding -> finding.result() == Finding.Result.FAILED)
+        .map(Finding::remedy)
+        .singleElement()
+        .asString()
+        .contains(advice);
   }
 }

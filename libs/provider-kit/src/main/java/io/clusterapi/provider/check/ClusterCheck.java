@@ -173,7 +173,7 @@ public final class ClusterCheck {
     provider
         .map(known -> known.addonRights(request.objects()))
         .filter(needed -> !needed.isEmpty())
-        .ifPresent(needed -> probes.addAll(rules.addonRights(machines, needed)));
+        .ifPresent(needed -> probes.addAll(rules.addonRights(machines, needed, request.objects())));
     for (Probe<?> probe : probes) {
       asked.add(answers.ask(probe, siteOf(probe, machines).orElse(cluster.site())));
     }

@@ -8,13 +8,17 @@ import io.clusterapi.aws.cloud.eks.EksNameDriver;
 import io.clusterapi.aws.cloud.eks.EksNamesakes;
 import io.clusterapi.aws.cloud.eks.RoleDriver;
 import io.clusterapi.aws.cloud.instance.ImageDriver;
+import io.clusterapi.aws.cloud.instance.ImageSearch;
 import io.clusterapi.aws.cloud.instance.InstanceSearch;
 import io.clusterapi.aws.cloud.network.VpcDriver;
 import io.clusterapi.aws.cloud.network.ZonesDriver;
 import io.clusterapi.aws.planning.AddonRights;
 import io.clusterapi.aws.planning.AwsCheck;
 import io.clusterapi.aws.planning.AwsQuotas;
+import io.clusterapi.aws.planning.Params;
+import io.clusterapi.aws.planning.offering.InstanceTypeCheck;
 import io.clusterapi.provider.check.CloudReader;
+import io.clusterapi.provider.check.OptionalRead;
 import io.clusterapi.provider.check.ResourceSearch;
 import io.clusterapi.provider.check.planning.Query;
 import io.clusterapi.provider.driver.CloudException;
@@ -26,6 +30,7 @@ import io.smallrye.mutiny.Uni;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -56,7 +61,7 @@ public final class AwsReader implements CloudReader {
         new VpcDriver(calls),
         new BalancerSubnetDriver(calls),
         new RoleDriver(calls),
-        new ImageDriver(calls));
+        ImageDriver.forCheck(calls));
   }
 
   @Override
@@ -72,7 +77,8 @@ public final class AwsReader implements CloudReader {
     if (query instanceof AwsCheck.Denied denied) {
       return calls.callerArn(account).flatMap(caller -> denied(account, caller, denied.actions()));
     }
-    if (query instanceof AwsCheck.HasImage image) {
+    if (query instanceof AwsCheck.MissingImage wanted) {
+      Params.Image image = wanted.image();
       return calls
           .ec2(
               account,
@@ -84,7 +90,12 @@ public final class AwsReader implements CloudReader {
               failure ->
                   failure instanceof CloudException cloud
                       && cloud.failure().code().startsWith("InvalidAMIID"))
-          .recoverWithItem(false);
+          .recoverWithItem(false)
+          .flatMap(
+              exists ->
+                  exists
+                      ? Uni.createFrom().item(Optional.<List<String>>empty())
+                      : new ImageSearch(calls, account, image).listCandidates().map(Optional::of));
     }
     if (query instanceof AwsCheck.HasKeyPair key) {
       return calls
@@ -100,23 +111,13 @@ public final class AwsReader implements CloudReader {
                       && cloud.failure().code().equals("InvalidKeyPair.NotFound"))
           .recoverWithItem(false);
     }
-    if (query instanceof AwsCheck.ZonesOfType zones) {
-      return calls
-          .ec2(
-              account,
-              AwsCalls.READ,
-              "DescribeInstanceTypeOfferings " + zones.type(),
-              ec2 ->
-                  ec2.describeInstanceTypeOfferings(
-                      r ->
-                          r.locationType("availability-zone")
-                              .filters(AwsCalls.filter("instance-type", zones.type()))))
-          .map(
-              answer ->
-                  answer.instanceTypeOfferings().stream()
-                      .filter(one -> zones.type().equals(one.instanceTypeAsString()))
-                      .map(one -> one.location())
-                      .collect(Collectors.toCollection(TreeSet::new)));
+    if (query instanceof InstanceTypeCheck.Offerings wanted) {
+      return offerings(account, wanted.type())
+          .flatMap(
+              own ->
+                  wanted.isMetBy(own.get(wanted.type()))
+                      ? Uni.createFrom().item(own)
+                      : OptionalRead.orElse(offerings(account, "*"), own));
     }
     if (query instanceof AwsCheck.ZonesOfSubnets subnets) {
       return new InstanceSearch(calls).zones(account, subnets);
@@ -141,6 +142,28 @@ public final class AwsReader implements CloudReader {
       return quotas.cpusLeft(wanted);
     }
     return query instanceof AwsQuotas.VpcsLeft ? quotas.vpcsLeft() : quotas.addressesLeft();
+  }
+
+  /** The zones of each instance type that matches a pattern. */
+  private Uni<Map<String, Set<String>>> offerings(Account account, String pattern) {
+    return calls
+        .ec2(
+            account,
+            AwsCalls.READ,
+            "DescribeInstanceTypeOfferings " + pattern,
+            ec2 ->
+                ec2.describeInstanceTypeOfferings(
+                    r ->
+                        r.locationType("availability-zone")
+                            .filters(AwsCalls.filter("instance-type", pattern))))
+        .map(
+            answer ->
+                answer.instanceTypeOfferings().stream()
+                    .collect(
+                        Collectors.groupingBy(
+                            one -> one.instanceTypeAsString(),
+                            Collectors.mapping(
+                                one -> one.location(), Collectors.toCollection(TreeSet::new)))));
   }
 
   /** The item is null if IAM has no such profile. */

@@ -1,5 +1,7 @@
 package io.clusterapi.aws.planning;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.aws.planning.offering.InstanceTypeCheck;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.ProviderPolicy;
@@ -9,6 +11,7 @@ import io.clusterapi.model.check.Subjects;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSMachine;
 import io.clusterapi.model.infrastructure.aws.AWSManagedControlPlane;
+import io.clusterapi.provider.check.planning.Alternatives;
 import io.clusterapi.provider.check.planning.CheckRules;
 import io.clusterapi.provider.check.planning.Complaints;
 import io.clusterapi.provider.check.planning.Lookup;
@@ -47,12 +50,10 @@ public final class AwsCheck implements CheckRules {
    */
   public record Denied(List<String> actions) implements Query<Map<String, Boolean>> {}
 
-  public record HasImage(String id) implements Query<Boolean> {}
+  /** Empty if the image with the ID exists, else the images that a lookup would find. */
+  public record MissingImage(Params.Image image) implements Query<Optional<List<String>>> {}
 
   public record HasKeyPair(String name) implements Query<Boolean> {}
-
-  /** The zones that offer an instance type. */
-  public record ZonesOfType(String type) implements Query<Set<String>> {}
 
   /** The zones of the subnets that a machine names or filters. An empty VPC means any. */
   public record ZonesOfSubnets(String vpc, List<Params.Filter> filters, boolean named)
@@ -120,7 +121,8 @@ public final class AwsCheck implements CheckRules {
   }
 
   @Override
-  public List<Probe<?>> addonRights(List<Sketch> machines, List<ProviderPolicy.Right> needed) {
+  public List<Probe<?>> addonRights(
+      List<Sketch> machines, List<ProviderPolicy.Right> needed, List<ObjectNode> objects) {
     return AddonRights.probes(machines, List.copyOf(ProviderPolicy.actions(needed)));
   }
 
@@ -241,17 +243,8 @@ public final class AwsCheck implements CheckRules {
       String region = site.account().scope();
       sketch
           .all(PartKinds.IMAGE, Params.Image.class)
-          .map(Params.Image::id)
-          .filter(AwsCheck::isGiven)
-          .forEach(
-              id ->
-                  probes.add(
-                      Probe.exists(
-                          imageQuestion(site),
-                          site.account(),
-                          new HasImage(id),
-                          "the image " + id,
-                          region)));
+          .filter(image -> isGiven(image.id()))
+          .forEach(image -> probes.add(namedImage(image, site)));
       for (Hosts hosts : hosts(sketch)) {
         if (isGiven(hosts.type())) {
           probes.add(type(hosts, site, cluster));
@@ -375,30 +368,6 @@ public final class AwsCheck implements CheckRules {
         .toList();
   }
 
-  /** Where a zone lacks one of a group's types, the group takes another. */
-  private static List<Probe<Set<String>>> mixedTypes(Sketch sketch) {
-    Site site = sketch.site();
-    String region = site.account().scope();
-    Question question =
-        site.question(
-            Subjects.INSTANCE_TYPE, "spec.mixedInstancesPolicy.overrides", "Choose another type");
-    return sketch
-        .all(PartKinds.SCALING_GROUP, PoolParams.ScalingGroup.class)
-        .filter(group -> group.mixed() != null)
-        .flatMap(group -> group.mixed().types().stream())
-        .map(
-            type ->
-                Probe.of(
-                    question,
-                    site.account(),
-                    new ZonesOfType(type),
-                    zones ->
-                        zones.isEmpty()
-                            ? question.failed("AWS does not offer %s in %s".formatted(type, region))
-                            : question.passed("AWS offers %s in %s".formatted(type, region))))
-        .toList();
-  }
-
   private static List<Hosts> hosts(Sketch sketch) {
     List<Hosts> all = new ArrayList<>();
     String ofInstance =
@@ -447,6 +416,15 @@ public final class AwsCheck implements CheckRules {
     return all;
   }
 
+  private static List<Probe<?>> mixedTypes(Sketch sketch) {
+    return sketch
+        .all(PartKinds.SCALING_GROUP, PoolParams.ScalingGroup.class)
+        .filter(group -> group.mixed() != null)
+        .flatMap(group -> group.mixed().types().stream())
+        .<Probe<?>>map(type -> InstanceTypeCheck.inMixedGroup(type, sketch.site()))
+        .toList();
+  }
+
   private static Probe<?> type(Hosts hosts, Site site, Sketch cluster) {
     List<String> zones =
         cluster
@@ -456,29 +434,22 @@ public final class AwsCheck implements CheckRules {
             .map(part -> part.attribute("zone"))
             .distinct()
             .toList();
-    Question question =
-        site.question(Subjects.INSTANCE_TYPE, hosts.typeField(), "Choose another type or zone");
+    return InstanceTypeCheck.inZones(hosts.type(), hosts.typeField(), zones, site);
+  }
+
+  private static Probe<?> namedImage(Params.Image image, Site site) {
+    Question question = imageQuestion(site);
+    String wanted = "the image %s in %s".formatted(image.id(), site.account().scope());
     return Probe.of(
         question,
         site.account(),
-        new ZonesOfType(hosts.type()),
-        offered -> {
-          List<String> lacking = zones.stream().filter(zone -> !offered.contains(zone)).toList();
-          if (offered.isEmpty() || !lacking.isEmpty()) {
-            return question.failed(
-                "AWS does not offer %s in %s"
-                    .formatted(
-                        hosts.type(),
-                        offered.isEmpty() ? site.account().scope() : String.join(", ", lacking)));
-          }
-          return zones.isEmpty()
-              ? question.unknown(
-                  "The subnet is none of the cluster's, and %s is offered in %s"
-                      .formatted(hosts.type(), offered),
-                  "Check the subnet and its zone yourself")
-              : question.passed(
-                  "AWS offers %s in %s".formatted(hosts.type(), String.join(", ", zones)));
-        });
+        new MissingImage(image),
+        missing ->
+            missing.isEmpty()
+                ? question.passed("Found " + wanted)
+                : question.failed(
+                    "Wanted %s, found none".formatted(wanted),
+                    Alternatives.suchAs(missing.get().stream())));
   }
 
   static boolean isGiven(String text) {

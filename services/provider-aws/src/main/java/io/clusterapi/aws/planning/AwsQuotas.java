@@ -1,5 +1,6 @@
 package io.clusterapi.aws.planning;
 
+import io.clusterapi.aws.planning.offering.InstanceTypeCheck;
 import io.clusterapi.model.check.FieldRef;
 import io.clusterapi.model.check.Finding;
 import io.clusterapi.model.check.Subjects;
@@ -114,9 +115,9 @@ public final class AwsQuotas {
     return new Probe<>(
         question,
         account,
-        new AwsCheck.ZonesOfType(launches.type()),
+        new InstanceTypeCheck.Offerings(launches.type(), List.of()),
         false,
-        zones -> zones.isEmpty() ? List.of() : List.of(unknown));
+        offered -> offered.containsKey(launches.type()) ? List.of(unknown) : List.of());
   }
 
   private static List<Launches> launches(Sketch cluster, List<Sketch> machines) {

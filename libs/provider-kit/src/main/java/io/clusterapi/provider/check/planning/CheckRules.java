@@ -1,5 +1,6 @@
 package io.clusterapi.provider.check.planning;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.ProviderPolicy;
 import io.clusterapi.provider.part.PartOutcome;
@@ -58,7 +59,8 @@ public interface CheckRules {
   List<Probe<?>> probes(Sketch cluster, List<Sketch> machines, NeededRights needed);
 
   /** The probes of the rights that the cluster's charts need. */
-  default List<Probe<?>> addonRights(List<Sketch> machines, List<ProviderPolicy.Right> needed) {
+  default List<Probe<?>> addonRights(
+      List<Sketch> machines, List<ProviderPolicy.Right> needed, List<ObjectNode> objects) {
     return List.of();
   }
 }

@@ -17,6 +17,11 @@ public record Question(String subject, FieldRef field, String remedy) {
     return field.failed(subject, found, remedy);
   }
 
+  /** A failure whose remedy ends with a suggestion from {@link Alternatives}. */
+  public Finding failed(String found, String suggestion) {
+    return field.failed(subject, found, remedy + suggestion);
+  }
+
   public Finding unknown(String found, String advice) {
     return field.unknown(subject, found, advice);
   }

@@ -12,11 +12,9 @@ import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.driver.Recent;
 import io.smallrye.mutiny.Uni;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import software.amazon.awssdk.services.ec2.model.Image;
 
 /**
  * Finds the machine image: the one named, else the newest for the Kubernetes version and processor.
@@ -25,12 +23,23 @@ public final class ImageDriver extends LookedUpDriver {
   private static final int KEPT = 1_000;
 
   private final AwsCalls calls;
+  private final boolean suggestsVersions;
 
   /** Processor architectures by region and instance type; they never change. */
   private final Map<String, String> processors = Collections.synchronizedMap(new Recent<>(KEPT));
 
   public ImageDriver(AwsCalls calls) {
+    this(calls, false);
+  }
+
+  private ImageDriver(AwsCalls calls, boolean suggestsVersions) {
     this.calls = calls;
+    this.suggestsVersions = suggestsVersions;
+  }
+
+  /** Also lists other versions, which would cost too much at each retry of a waiting machine. */
+  public static ImageDriver forCheck(AwsCalls calls) {
+    return new ImageDriver(calls, true);
   }
 
   @Override
@@ -126,42 +135,28 @@ public final class ImageDriver extends LookedUpDriver {
   }
 
   private Uni<Optional<String>> newest(PartTry attempt, Params.Image image, String cpu) {
-    String name =
-        image
-            .nameFormat()
-            .replaceAll("\\{\\{-? *(\\.\\w+) *-?}}", "{{$1}}")
-            .replace("{{.BaseOS}}", image.baseOs())
-            .replace("{{.K8sVersion}}", image.version());
-    return calls
-        .ec2(
-            attempt.account(),
-            AwsCalls.READ,
-            "DescribeImages " + name,
-            ec2 ->
-                ec2.describeImages(
-                    r ->
-                        r.owners(image.owner())
-                            .filters(
-                                AwsCalls.filter("name", name),
-                                AwsCalls.filter("architecture", cpu),
-                                AwsCalls.filter("state", "available"),
-                                AwsCalls.filter("virtualization-type", "hvm"))))
-        .map(
-            answer -> {
-              Optional<Image> newest =
-                  answer.images().stream().max(Comparator.comparing(Image::creationDate));
-              if (newest.isEmpty()) {
-                throw AwsFailures.exception(
-                    Category.NOT_YET,
-                    "Wanted a %s image of owner %s named %s, found none in %s: publish one or set %s"
-                        .formatted(
-                            cpu,
-                            image.owner(),
-                            name,
-                            attempt.account().scope(),
-                            imageField(attempt)));
+    ImageSearch search = new ImageSearch(calls, attempt.account(), image);
+    return search
+        .find(image.version(), cpu)
+        .flatMap(
+            found -> {
+              if (!found.isEmpty()) {
+                return Uni.createFrom().item(Optional.of(found.get(0).imageId()));
               }
-              return newest.map(Image::imageId);
+              String problem =
+                  "Wanted a %s image of owner %s named %s, found none in %s: publish one or set %s"
+                      .formatted(
+                          cpu,
+                          image.owner(),
+                          search.namePattern(image.version()),
+                          attempt.account().scope(),
+                          imageField(attempt));
+              Uni<String> suggestion =
+                  suggestsVersions ? search.suggestVersions(cpu) : Uni.createFrom().item("");
+              return suggestion.flatMap(
+                  text ->
+                      Uni.createFrom()
+                          .failure(AwsFailures.exception(Category.NOT_YET, problem + text)));
             });
   }
 }

@@ -1,0 +1,2 @@
+/** Judges which instance types AWS offers. */
+package io.clusterapi.aws.planning.offering;
