@@ -2,11 +2,13 @@ package io.clusterapi.azure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.model.check.Finding;
 import io.clusterapi.model.check.Subjects;
 import io.clusterapi.provider.check.CloudCheck;
 import io.clusterapi.provider.contract.CheckContract;
 import io.clusterapi.provider.contract.Surroundings;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -82,5 +84,54 @@ Microsoft.Network/locations/usages/read | quota
   void aQuestionWithoutItsRightIsNotChecked(String right, String subject) {
     withheld.add(right);
     assertUnknown(check(), subject, "Not checked", right, "--features check");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+    vmSize: Standard_D4s_v9 | vmSize | does not offer | such as Standard_D4s_v5
+    vmSize: Standard_D2s_v6 | vmSize | generation V1 | such as Standard_D2s_v5
+    image: {computeGallery: {gallery: %s, name: capi-ubun2-2404, version: 1.35.99}} | image | found none | 1.35.23, 1.35.22
+    image: {computeGallery: {gallery: %s, name: capi-arm64, version: 1.35.7}} | vmSize | Arm64 | another size
+    """)
+  void anUnusableSizeOrImageGetsAlternatives(
+      String patch, String field, String found, String advice) {
+    List<Finding> findings =
+        check(
+            "AzureMachineTemplate",
+            patch.formatted("ClusterAPI-f72ceb4f-5159-4c26-a0fe-2ea738f0d019"));
+
+    assertFailed(findings, "AzureMachineTemplate spec.template.spec." + field, found);
+    assertThat(findings.get(0).remedy()).contains(advice).doesNotContain("_v3", "_v4");
+  }
+
+  @Test
+  void theSizeOfAPoolMustBootItsImageToo() {
+    assertFailed(
+        check("AzureMachinePool", "template: {vmSize: Standard_D2s_v6}"),
+        "AzureMachinePool spec.template.vmSize",
+        "generation V1");
+  }
+
+  @Test
+  void anImageWhoseDefinitionIsUnreadableStillPasses() {
+    withheld.add("Microsoft.Compute/locations/communityGalleries/images/read");
+    assertThat(check()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Standard_D2s_v3, standardDSv3Family, Azure grants no more quota.*such as Standard_D2s_v5.*",
+    "Standard_D2s_v5, standardDSv5Family, .*ask Azure for a higher quota.*such as Standard_D2.s_v5.*"
+  })
+  void aQuotaRequestIsAdvisedOnlyIfItCanSucceed(String size, String family, String advice) {
+    limit(family, 0);
+    assertThat(check("AzureMachineTemplate", "vmSize: " + size))
+        .map(Finding::remedy)
+        .singleElement()
+        .asString()
+        .matches(advice);
   }
 }

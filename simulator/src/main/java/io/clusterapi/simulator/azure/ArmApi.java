@@ -214,7 +214,7 @@ public final class ArmApi implements CloudApi {
     Optional<Boolean> image = Images.isPublished(request.path());
     if (image.isPresent()) {
       return image.get()
-          ? json(200, object("id", request.path()).toString(), Map.of())
+          ? json(200, firstPage(request, Images.describe(request.path())).toString(), Map.of())
           : error(404, "NotFound", "The image was not found.");
     }
     ArmAnswer answer = act(request, verdict);

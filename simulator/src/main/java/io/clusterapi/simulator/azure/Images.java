@@ -1,6 +1,8 @@
 package io.clusterapi.simulator.azure;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.simulator.cloud.Documents;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -88,12 +90,37 @@ final class Images {
         : Optional.empty();
   }
 
+  static String generation(String image) {
+    return image.contains("gen2") ? "V2" : "V1";
+  }
+
+  /** The document at a published path: an image, one of its versions, or the list of them. */
+  static ObjectNode describe(String path) {
+    ObjectNode document = Documents.object("id", path);
+    if (path.matches("(?i).*/versions")) {
+      ArrayNode versions = document.removeAll().putArray("value");
+      for (int minor = 28; minor <= NEWEST; minor++) {
+        for (int patch = FIRST_IN_GALLERY.getOrDefault(minor, 0); patch < PATCHES; patch++) {
+          versions.addObject().put("name", "1." + minor + "." + patch);
+        }
+      }
+    } else if (!path.matches("(?i).*/communityGalleries/.*/versions/.*")) {
+      document
+          .putObject("properties")
+          .put("hyperVGeneration", generation(path))
+          .put("architecture", path.contains("arm64") ? "Arm64" : "x64");
+    }
+    return document;
+  }
+
   /** Whether a gallery or the Marketplace has the image at a path; empty for any other path. */
   static Optional<Boolean> isPublished(String path) {
     String image = path.replaceFirst("(?i)^.*/Microsoft\\.Compute/locations/[^/]+", "");
     if (image.regionMatches(true, 0, "/communityGalleries/", 0, 20)) {
+      String version =
+          image.replaceFirst("(?i)(/images/[^/]+)(/versions)?$", "$1/Versions/1." + NEWEST + ".0");
       return Optional.of(
-          kubernetesVersion(Documents.object("communityGalleryImageId", image), "").isPresent());
+          kubernetesVersion(Documents.object("communityGalleryImageId", version), "").isPresent());
     }
     if (!image.startsWith("/publishers/")) {
       return Optional.empty();

@@ -37,6 +37,7 @@ public final class Sizes {
         add("Standard_E" + cpus + suffix, cpus, cpus * 8);
       }
     }
+    add("Standard_D2s_v6", 2, 8);
     add("Standard_A2_v2", 2, 4);
     add("Standard_A4_v2", 4, 8);
     add("Standard_DS2_v2", 2, 7);
@@ -65,6 +66,10 @@ public final class Sizes {
     /** The temporary disk of the newer sizes; 0 for all others. */
     public int localDiskGb() {
       return name.endsWith("ds_v5") ? cpus * 75 / 2 : 0;
+    }
+
+    String generations() {
+      return name.endsWith("_v6") ? "V2" : "V1,V2";
     }
 
     boolean ultraDisks(String zone) {
@@ -134,6 +139,7 @@ public final class Sizes {
         array(
             object("name", "vCPUs", "value", Integer.toString(size.cpus())),
             object("name", "MemoryGB", "value", Integer.toString(size.memoryGb())),
+            object("name", "HyperVGenerations", "value", size.generations()),
             object("name", "CpuArchitectureType", "value", "x64"));
     CAPABILITIES.forEach(
         one -> capabilities.add(object("name", one, "value", size.able() ? "True" : "False")));
@@ -212,6 +218,12 @@ public final class Sizes {
     }
     if (properties.at("/securityProfile/encryptionAtHost").asBoolean() && !size.able()) {
       throw invalid("The VM size %s does not support 'securityProfile.encryptionAtHost'.", name);
+    }
+    if (!size.generations()
+        .contains(Images.generation(properties.at("/storageProfile/imageReference").toString()))) {
+      throw ArmError.invalid(
+          "BadRequest",
+          "The selected VM size '%s' cannot boot Hypervisor Generation '1'.".formatted(name));
     }
     ultraDisks(properties, size, zone);
     interfaces(call, properties, size);

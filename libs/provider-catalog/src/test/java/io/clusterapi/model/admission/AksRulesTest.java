@@ -130,6 +130,8 @@ MachinePool | 0.spec.kubeletConfig.failSwapOn | false | immutable
 MachinePool | 0.spec.availabilityZones | ["1"] | immutable
 MachinePool | 0.spec.availabilityZones | ["2", "1"] |
 MachinePool | 0.spec.osType | Linux |
+MachinePool | 0.spec.osSKU | Ubuntu2404 |
+MachinePool | 0.spec.workloadRuntime | WasmWasi |
 MachinePool | 0.spec.spotMaxPrice | -1.0 |
 """)
   void onlyChangesThatAzureCanMakeAreAdmitted(
@@ -168,6 +170,26 @@ MachinePool | 0.spec.spotMaxPrice | -1.0 |
         edit(edit(valid(kind), "0.metadata.name", "second"), "0.spec.azureName", "second");
     entries(twice).add(entries(valid(kind)).get(0));
     assertRefusal(Objects.refusals(twice), "found a second ManagedCluster");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+    networkMode | bridge | transparent | AKS cannot change
+    ipFamilies | [IPv4] | [IPv4, IPv6] | AKS cannot change
+    ipFamilies | [IPv6, IPv4] | [IPv4, IPv6] |
+    serviceCidrs | [10.0.0.0/16] | [10.1.0.0/16] | AKS cannot change
+    serviceCidrs | [10.0.0.0/16] | [10.0.0.0/16, "fd00::/108"] |
+    """)
+  void aNetworkSettingMayBeDeclaredLaterButNotChanged(
+      String field, String first, String second, String message) {
+    String path = "0.spec.networkProfile." + field;
+    ObjectNode declared = edit(valid("ControlPlane"), path, first);
+
+    assertRefusal(Objects.update(valid("ControlPlane"), declared).warnings(), "AKS cannot change");
+    assertRefusal(Objects.refusals(declared, edit(valid("ControlPlane"), path, second)), message);
   }
 
   @Test

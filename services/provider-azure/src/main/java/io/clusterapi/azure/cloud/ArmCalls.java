@@ -120,7 +120,14 @@ public final class ArmCalls {
     headers.put("Content-Type", "application/json");
     return registered(
         account,
-        send(account, WRITE, "PUT", path(id, type), headers, body, verb + name(id))
+        send(
+                account,
+                WRITE,
+                "PUT",
+                id + "?api-version=" + type.apiVersionFor(body),
+                headers,
+                body,
+                verb + name(id))
             .onFailure()
             .transform(AzureFailures::ofWrite));
   }
@@ -173,6 +180,11 @@ public final class ArmCalls {
   /** All elements of a list, from all its pages. */
   public Uni<List<ObjectNode>> list(Account account, ArmType type, String path) {
     return pages(account, path(path, type), new ArrayList<>());
+  }
+
+  /** All pages of a list. The path has its API version. */
+  Uni<List<ObjectNode>> readAll(Account account, String path) {
+    return pages(account, path, new ArrayList<>());
   }
 
   /** The instances of a scale set, with their power and their failures. */

@@ -55,6 +55,9 @@ public final class AzureFailures {
   private static final Set<String> REFERENCE =
       Set.of("InvalidResourceReference", "ParentResourceNotFound");
 
+  private static final String CLOSED_REGION_ADVICE =
+      " Choose another location for the cluster, or ask Azure's support for access to this one";
+
   private AzureFailures() {}
 
   /** The failure of a call named {@code action}. */
@@ -78,7 +81,10 @@ public final class AzureFailures {
           new CloudFailure(
               category(arm.status(), arm.code(), arm.getMessage()),
               arm.code(),
-              action + ": " + arm.getMessage(),
+              action
+                  + ": "
+                  + arm.getMessage()
+                  + (isClosedRegion(arm.code(), arm.getMessage()) ? CLOSED_REGION_ADVICE : ""),
               arm.retryAfter()),
           arm.receipt(),
           arm);
@@ -124,6 +130,9 @@ public final class AzureFailures {
     if (status == 429) {
       return OF_ALL_CALLS.contains(code) ? Category.THROTTLED : Category.NOT_YET;
     }
+    if (isClosedRegion(code, message)) {
+      return Category.NO_CAPACITY;
+    }
     if (status == 401 || status == 403) {
       return Category.UNAUTHORIZED;
     }
@@ -155,6 +164,13 @@ public final class AzureFailures {
       return Category.NOT_YET;
     }
     return status >= 500 || status == 408 ? Category.UNKNOWN_OUTCOME : Category.INVALID;
+  }
+
+  /** Azure also uses this code for a login that lacks a second factor. */
+  private static boolean isClosedRegion(String code, String message) {
+    return code.equals("RequestDisallowedByAzure")
+        && message != null
+        && message.matches("(?is).*( region|locationineligible).*");
   }
 
   // If the user has named a missing resource, the value is wrong; otherwise the resource is gone.

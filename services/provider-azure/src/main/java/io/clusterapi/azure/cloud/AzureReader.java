@@ -7,6 +7,8 @@ import io.clusterapi.azure.planning.AzureQuotas;
 import io.clusterapi.azure.planning.AzureRights;
 import io.clusterapi.azure.planning.AzureTags;
 import io.clusterapi.azure.planning.CredentialSecret;
+import io.clusterapi.azure.planning.OfferedSize;
+import io.clusterapi.azure.planning.SimilarSizes;
 import io.clusterapi.azure.planning.aks.AksQueries;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.infrastructure.azure.AzureClusterIdentity;
@@ -119,12 +121,8 @@ public final class AzureReader implements CloudReader {
 
   @Override
   public Uni<?> read(Account account, Query<?> query) {
-    if (query instanceof AzureCheck.Exists resource) {
-      return calls
-          .read(account, resource.path())
-          .replaceWith(true)
-          .onFailure(failure -> failure.getCause() instanceof ArmFailure arm && arm.status() == 404)
-          .recoverWithItem(false);
+    if (query instanceof AzureCheck.Image wanted) {
+      return new ImageReader(calls, offers, account, wanted).read();
     }
     if (query instanceof AzureCheck.MissingSubnets wanted) {
       return calls
@@ -221,9 +219,18 @@ public final class AzureReader implements CloudReader {
     for (String name : names) {
       OfferedSize size = offer.sizes().get(name.toLowerCase(Locale.ROOT));
       if (size != null) {
-        sizes.put(name, new AzureQuotas.Size(size.family(), (long) size.cpus()));
+        List<AzureQuotas.Size> similar =
+            SimilarSizes.to(name, offer.sizes())
+                .filter(other -> other.cpus() == size.cpus())
+                .map(other -> forQuota(other, List.of()))
+                .toList();
+        sizes.put(name, forQuota(size, similar));
       }
     }
     return sizes;
+  }
+
+  private static AzureQuotas.Size forQuota(OfferedSize size, List<AzureQuotas.Size> similar) {
+    return new AzureQuotas.Size(size.name(), size.family(), (long) size.cpus(), similar);
   }
 }

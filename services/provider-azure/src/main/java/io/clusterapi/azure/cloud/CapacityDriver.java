@@ -1,5 +1,6 @@
 package io.clusterapi.azure.cloud;
 
+import io.clusterapi.azure.planning.OfferedSize;
 import io.clusterapi.provider.driver.LookedUpDriver;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.lifecycle.Capacity;

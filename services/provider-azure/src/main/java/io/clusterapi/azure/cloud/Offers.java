@@ -1,6 +1,7 @@
 package io.clusterapi.azure.cloud;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.azure.planning.OfferedSize;
 import io.clusterapi.loop.fairness.SharedAnswer;
 import io.clusterapi.provider.driver.Recent;
 import io.clusterapi.provider.limit.SteadyClock;

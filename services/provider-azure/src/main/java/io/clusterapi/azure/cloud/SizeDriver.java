@@ -1,8 +1,12 @@
 package io.clusterapi.azure.cloud;
 
 import io.clusterapi.azure.planning.Capability;
+import io.clusterapi.azure.planning.OfferedSize;
 import io.clusterapi.azure.planning.Params;
 import io.clusterapi.azure.planning.PartKeys;
+import io.clusterapi.azure.planning.SimilarSizes;
+import io.clusterapi.azure.planning.SizeSeries;
+import io.clusterapi.provider.check.planning.Alternatives;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.LookedUpDriver;
 import io.clusterapi.provider.driver.PartTry;
@@ -16,8 +20,6 @@ import java.util.Optional;
 
 /** Checks that the subscription may use a size, and that the size has what the machine needs. */
 final class SizeDriver extends LookedUpDriver {
-  private static final double LEAST_CPUS = 2;
-  private static final double LEAST_MEMORY_GB = 2;
 
   private final Offers offers;
 
@@ -42,7 +44,7 @@ final class SizeDriver extends LookedUpDriver {
             offer -> {
               OfferedSize size = size(offer, wanted);
               checkZone(offer, wanted);
-              check(size, wanted);
+              check(size, wanted, offer);
               return Optional.of(wanted.size());
             });
   }
@@ -53,8 +55,8 @@ final class SizeDriver extends LookedUpDriver {
             () ->
                 refused(
                     wanted,
-                    "the region %s does not offer it: choose another size"
-                        .formatted(wanted.location())));
+                    "the region %s does not offer it: choose another size%s"
+                        .formatted(wanted.location(), suggest(wanted, offer))));
   }
 
   @Override
@@ -89,10 +91,10 @@ final class SizeDriver extends LookedUpDriver {
     }
   }
 
-  private static void check(OfferedSize size, Params.Size wanted) {
-    least(size.cpus(), LEAST_CPUS, "processors", wanted);
-    least(size.memoryGb(), LEAST_MEMORY_GB, "GB of memory", wanted);
-    allowed(size, wanted);
+  private static void check(OfferedSize size, Params.Size wanted, Offers.Offer offer) {
+    least(size.cpus(), OfferedSize.LEAST_CPUS, "processors", wanted);
+    least(size.memoryGb(), OfferedSize.LEAST_MEMORY_GB, "GB of memory", wanted);
+    allowed(size, wanted, offer);
     List<String> ultraZones = size.ultraZones().stream().filter(size.zones()::contains).toList();
     wanted
         .needs()
@@ -107,7 +109,7 @@ final class SizeDriver extends LookedUpDriver {
                             wanted.zone().isEmpty() ? "" : " in zone " + wanted.zone(),
                             field,
                             ultraZones.isEmpty() || capability != Capability.ULTRA_DISKS
-                                ? ""
+                                ? suggest(wanted, offer)
                                 : " or one of the zones " + String.join(", ", ultraZones)));
               }
             });
@@ -123,7 +125,7 @@ final class SizeDriver extends LookedUpDriver {
   }
 
   // The subscription may get access later, so the machine waits and reports it.
-  private static void allowed(OfferedSize size, Params.Size wanted) {
+  private static void allowed(OfferedSize size, Params.Size wanted, Offers.Offer offer) {
     String where = "";
     if (!size.allowed()) {
       where = wanted.location();
@@ -134,10 +136,19 @@ final class SizeDriver extends LookedUpDriver {
       throw AzureFailures.exception(
           Category.NO_CAPACITY,
           "NotAvailableForSubscription",
-          ("%s: the subscription may not use it in %s: choose another size or place, or"
-                  + " ask Azure's support for it")
-              .formatted(wanted.describe(), where));
+          "%s: the subscription may not use it in %s: %s%s"
+              .formatted(
+                  wanted.describe(),
+                  where,
+                  SizeSeries.isRestricted(wanted.size())
+                      ? "choose a size of a newer series"
+                      : "ask Azure's support for it, or choose another place or size",
+                  suggest(wanted, offer)));
     }
+  }
+
+  private static String suggest(Params.Size wanted, Offers.Offer offer) {
+    return Alternatives.suchAs(SimilarSizes.to(wanted, offer.sizes()).map(OfferedSize::name));
   }
 
   private static RuntimeException refused(Params.Size wanted, String why) {

@@ -1,6 +1,10 @@
 package io.clusterapi.azure.planning;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Comparator;
 import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** The resource types in use, each with its API version. */
 public enum ArmType {
@@ -37,6 +41,18 @@ public enum ArmType {
       "Microsoft.ContainerService/managedClusters/maintenanceConfigurations",
       "2024-09-01");
 
+  /** The first stable API version that is known to define each of these values of osSKU. */
+  private static final Map<String, String> OS_API_VERSIONS =
+      Map.of(
+          "Ubuntu2204",
+          "2025-03-01",
+          "AzureLinux3",
+          "2025-07-01",
+          "Ubuntu2404",
+          "2025-10-01",
+          "Windows2025",
+          "2026-02-01");
+
   private final String part;
   private final String arm;
   private final String apiVersion;
@@ -54,6 +70,15 @@ public enum ArmType {
 
   public String apiVersion() {
     return apiVersion;
+  }
+
+  /** The API version for a write, which is newer only if the usual one lacks a pool's osSKU. */
+  public String apiVersionFor(JsonNode body) {
+    JsonNode properties = body.path("properties");
+    return Stream.concat(Stream.of(properties), properties.path("agentPoolProfiles").valueStream())
+        .map(pool -> OS_API_VERSIONS.getOrDefault(pool.path("osSKU").asText(), apiVersion))
+        .max(Comparator.naturalOrder())
+        .orElseThrow();
   }
 
   /** Whether the resource has tags. Nested resources have none, except the links of a zone. */

@@ -5,6 +5,7 @@ import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.check.Subjects;
 import io.clusterapi.model.infrastructure.azure.AzureCluster;
 import io.clusterapi.model.infrastructure.azure.AzureMachine;
+import io.clusterapi.provider.check.planning.Alternatives;
 import io.clusterapi.provider.check.planning.CheckRules;
 import io.clusterapi.provider.check.planning.Lookup;
 import io.clusterapi.provider.check.planning.Probe;
@@ -17,7 +18,6 @@ import io.clusterapi.provider.part.PartSpec;
 import io.clusterapi.provider.part.Parts;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -37,8 +37,14 @@ public final class AzureCheck implements CheckRules {
 
   public record Login() implements Query<Boolean> {}
 
-  /** Whether a resource exists. The path has its API version. */
-  public record Exists(String path) implements Query<Boolean> {}
+  /** Whether the image at a path exists, and whether the size can boot it. */
+  public record Image(String path, Params.Size size) implements Query<ImageAnswer> {}
+
+  /**
+   * @param unbootable the type of the image if the size cannot boot it, else empty
+   * @param alternatives other versions of a missing image, or sizes that can boot an existing one
+   */
+  public record ImageAnswer(boolean exists, String unbootable, List<String> alternatives) {}
 
   /** The subnets that a network lacks; none if the network does not exist yet. */
   public record MissingSubnets(String network, List<String> subnets)
@@ -145,14 +151,15 @@ public final class AzureCheck implements CheckRules {
               sketch
                   .all(ArmType.SCALE_SET.part(), ScaleSet.class)
                   .map(one -> one.model().body().at("/properties/virtualMachineProfile" + IMAGE)))
-          .forEach(reference -> probes.add(image(reference, sketch.site(), place)));
+          .forEach(reference -> probes.add(image(reference, sketch, place)));
     }
     probes.addAll(AzureQuotas.probes(cluster, machines, place.location()));
     return probes;
   }
 
   /** Only a path of the expected form gets the token. */
-  private static Probe<?> image(JsonNode reference, Site site, Place place) {
+  private static Probe<?> image(JsonNode reference, Sketch sketch, Place place) {
+    Site site = sketch.site();
     Question question =
         site.question(
             Subjects.IMAGE,
@@ -181,15 +188,28 @@ public final class AzureCheck implements CheckRules {
                   "Name a fixed version, or check the image yourself"));
     }
     String path = (id.matches(OWN) ? "" : region) + name.replaceFirst("(?i)/versions/latest$", "");
-    String version =
-        path.toLowerCase(Locale.ROOT).contains("galleries/")
-            ? "2023-07-03"
-            : ArmType.MACHINE.apiVersion();
-    return Probe.exists(
+    Params.Size size = sketch.all(PartKeys.SIZE, Params.Size.class).findFirst().orElseThrow();
+    return Probe.of(
         question,
         site.account(),
-        new Exists(path + "?api-version=" + version),
-        "the image " + name,
-        place.location());
+        new Image(path, size),
+        answer -> {
+          Stream<String> others = answer.alternatives().stream();
+          if (!answer.exists()) {
+            return question.failed(
+                "Wanted the image %s in %s, found none".formatted(name, place.location()),
+                Alternatives.describe(". The image has the versions ", others));
+          }
+          return answer.unbootable().isEmpty()
+              ? question.passed("Found the image %s in %s".formatted(name, place.location()))
+              : site.question(
+                      Subjects.INSTANCE_TYPE,
+                      prefix(site) + "vmSize",
+                      "Choose another image or another size")
+                  .failed(
+                      "%s cannot boot the image %s (%s)"
+                          .formatted(size.size(), name, answer.unbootable()),
+                      Alternatives.suchAs(others));
+        });
   }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.check.FieldRef;
 import io.clusterapi.model.check.Finding;
 import io.clusterapi.model.check.Subjects;
+import io.clusterapi.provider.check.planning.Alternatives;
 import io.clusterapi.provider.check.planning.Demand;
 import io.clusterapi.provider.check.planning.Probe;
 import io.clusterapi.provider.check.planning.Query;
@@ -13,6 +14,7 @@ import io.clusterapi.provider.check.planning.Site;
 import io.clusterapi.provider.check.planning.Sketch;
 import io.clusterapi.provider.part.Account;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +40,10 @@ public final class AzureQuotas {
    */
   public record Compute(List<ObjectNode> usages, Map<String, Size> sizes) {}
 
-  public record Size(String family, long cpus) {}
+  /**
+   * @param similar other sizes with as many vCPUs, the most similar first
+   */
+  public record Size(String name, String family, long cpus, List<Size> similar) {}
 
   /**
    * @param key Azure's name
@@ -52,9 +57,9 @@ public final class AzureQuotas {
           .findFirst();
     }
 
-    Finding judge(List<Demand> demands, List<ObjectNode> usages, Question question) {
+    Finding judge(List<Demand> demands, List<ObjectNode> usages, String remedy) {
       return findLeft(usages)
-          .map(left -> Demand.judge(demands, left, name, question.remedy()))
+          .map(left -> Demand.judge(demands, left, name, remedy))
           .orElseGet(
               () ->
                   demands
@@ -153,8 +158,36 @@ public final class AzureQuotas {
         false,
         found ->
             demands(all, found.sizes()).entrySet().stream()
-                .map(one -> one.getKey().judge(one.getValue(), found.usages(), question))
+                .map(
+                    one ->
+                        one.getKey()
+                            .judge(
+                                one.getValue(),
+                                found.usages(),
+                                advise(one.getKey(), one.getValue(), found, question.remedy())))
                 .toList());
+  }
+
+  /** For the quota of a family, suggests sizes whose own families have enough quota. */
+  private static String advise(Quota quota, List<Demand> demands, Compute found, String usual) {
+    Optional<Size> size =
+        found.sizes().values().stream()
+            .filter(one -> one.family().equals(quota.key()))
+            .min(Comparator.comparing(Size::name));
+    if (size.isEmpty()) {
+      return usual;
+    }
+    long needed = demands.stream().mapToLong(Demand::amount).sum();
+    Stream<String> others =
+        size.get().similar().stream()
+            .filter(
+                other ->
+                    new Quota(other.family(), "").findLeft(found.usages()).orElse(0L) >= needed)
+            .map(Size::name);
+    return SizeSeries.isRestricted(size.get().name())
+        ? "Azure grants no more quota for this series. Choose a newer size"
+            + Alternatives.suchAs(others)
+        : usual + Alternatives.describe(". Other sizes have enough quota, such as ", others);
   }
 
   /** A size that Azure does not offer has its own finding, and counts for nothing here. */
@@ -191,7 +224,7 @@ public final class AzureQuotas {
         usages ->
             Stream.of(ADDRESSES, STANDARD_ADDRESSES)
                 .filter(quota -> quota.equals(ADDRESSES) || quota.findLeft(usages).isPresent())
-                .map(quota -> quota.judge(demands, usages, question))
+                .map(quota -> quota.judge(demands, usages, question.remedy()))
                 .toList());
   }
 }

@@ -195,6 +195,14 @@ class AgentPoolTest extends PoolContract<AgentPoolFixture> {
   }
 
   @Test
+  void theWorkloadRuntimeChangesInPlace() {
+    PoolRun pool = running(USER + "workloadRuntime: WasmWasi", 1);
+    edit(pool, USER + "workloadRuntime: OCIContainer");
+
+    assertThat(fixture.describe("work").path("workloadRuntime").asText()).isEqualTo("OCIContainer");
+  }
+
+  @Test
   void aHoldKeepsVersionAndImageBackButNeitherSizeNorLabels() {
     PoolRun pool = running(USER + "osSKU: Ubuntu", 1);
     pool.change(request -> request.getMeta().setAnnotations(Map.of(PoolSettings.RELEASED, "")));

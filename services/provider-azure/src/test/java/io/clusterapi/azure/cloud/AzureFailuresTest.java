@@ -68,4 +68,14 @@ class AzureFailuresTest {
     assertThat(AzureFailures.of("Creating x", new IOException("reset")).failure().category())
         .isEqualTo(Category.UNKNOWN_OUTCOME);
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "The selected region is currently not accepting new customers, NO_CAPACITY",
+    "Authenticate through MFA, UNAUTHORIZED"
+  })
+  void aClosedRegionIsNoMissingPermission(String message, Category category) {
+    assertThat(AzureFailures.category(403, "RequestDisallowedByAzure", message))
+        .isEqualTo(category);
+  }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Sends every field of the embedded kinds to the specification, with each choice and both bounds.
  */
 class EmbeddedFieldsTest {
-  private static final int MOST_CHOICES = 7;
+  private static final int MOST_CHOICES = 9;
   private static final String SUBSCRIPTION = "/subscriptions/00000000-0000-0000-0000-000000000001";
   private static final Map<String, String> TEXTS =
       Map.of(
@@ -55,6 +55,12 @@ class EmbeddedFieldsTest {
       ObjectNode body = EmbeddedResource.of(entry, path -> path).document(ResourceReference::armId);
 
       assertThat(body).isNotEmpty();
+      if (!AksParams.armType(kind)
+          .apiVersionFor(body)
+          .equals(AksParams.armType(kind).apiVersion())) {
+        // The specification at hand predates this value.
+        body.withObjectProperty("properties").remove("osSKU");
+      }
       assertThat(
               specification
                   .judge(

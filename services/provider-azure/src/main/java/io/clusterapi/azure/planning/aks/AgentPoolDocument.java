@@ -12,6 +12,7 @@ public final class AgentPoolDocument {
   private static final String COUNT = "count";
   private static final String VERSION = "orchestratorVersion";
   private static final String CURRENT = "currentOrchestratorVersion";
+  private static final String RUNTIME = "workloadRuntime";
   private static final String LABELS = "nodeLabels";
   private static final String TAINTS = "nodeTaints";
   private static final String AUTOSCALING = "enableAutoScaling";
@@ -32,8 +33,7 @@ public final class AgentPoolDocument {
           "spotMaxPrice",
           "osDiskSizeGB",
           "vmSize",
-          "availabilityZones",
-          "workloadRuntime");
+          "availabilityZones");
 
   private final ObjectNode found;
   private final ObjectNode declared;
@@ -50,6 +50,10 @@ public final class AgentPoolDocument {
     this.declared = wanted.body().deepCopy().withObjectProperty("properties").remove(OF_CREATION);
     if (!AgentPool.hasAutoscaler(declared)) {
       declared.remove(List.of("minCount", "maxCount"));
+    }
+    // AKS may omit the default.
+    if (!found.has(RUNTIME) && declared.path(RUNTIME).asText().equals("OCIContainer")) {
+      declared.remove(RUNTIME);
     }
     this.running = runningVersion(properties);
     this.version = wanted.version();

@@ -8,8 +8,11 @@ import io.clusterapi.model.infrastructure.azure.AzureFieldRules;
 import io.clusterapi.model.infrastructure.azure.embedded.EmbeddedResource;
 import io.clusterapi.model.schema.FieldError;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The rules between the fields of one embedded resource. */
@@ -51,6 +54,9 @@ public record SpecRules(EmbeddedResource resource, Problems problems) {
           path,
           "AKS cannot turn this off: keep it true");
     }
+    for (String name : List.of("networkMode", "ipFamilies", "serviceCidrs")) {
+      checkNetworkChange("networkProfile." + name, before);
+    }
     // The object does not tell which version the pool runs, and a mistyped version needs a way
     // back.
     if (VersionRules.isLower(
@@ -59,6 +65,28 @@ public record SpecRules(EmbeddedResource resource, Problems problems) {
           field("orchestratorVersion")
               + ": AKS cannot downgrade a pool that already runs a higher version");
     }
+  }
+
+  /** A manifest may omit what AKS has chosen, such as the IPv6 range, and declare it later. */
+  private void checkNetworkChange(String path, JsonNode before) {
+    Set<String> stored = values(Trees.at(before, path));
+    Set<String> wanted = values(at(path));
+    boolean mayBePartial = stored.isEmpty() || wanted.isEmpty() || path.endsWith("Cidrs");
+    if (!mayBePartial || !(stored.containsAll(wanted) || wanted.containsAll(stored))) {
+      refuseIf(
+          !stored.equals(wanted),
+          path,
+          "AKS cannot change this field: keep or remove it, or create a new cluster");
+    } else if (!stored.containsAll(wanted)) {
+      problems.warn(
+          field(path) + ": AKS cannot change this field, so it must match the existing cluster");
+    }
+  }
+
+  private static Set<String> values(JsonNode node) {
+    return (node.isValueNode() ? Stream.of(node) : node.valueStream())
+        .map(value -> value.asText().toLowerCase(Locale.ROOT))
+        .collect(Collectors.toSet());
   }
 
   private void checkCluster() {

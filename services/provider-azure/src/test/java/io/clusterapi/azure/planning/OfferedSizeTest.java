@@ -1,4 +1,4 @@
-package io.clusterapi.azure.cloud;
+package io.clusterapi.azure.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

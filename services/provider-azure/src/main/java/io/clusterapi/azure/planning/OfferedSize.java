@@ -1,8 +1,7 @@
-package io.clusterapi.azure.cloud;
+package io.clusterapi.azure.planning;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.azure.planning.Capability;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.TreeSet;
@@ -14,31 +13,44 @@ import java.util.TreeSet;
  * @param cpus 0 when Azure does not say
  * @param memoryGb 0 when Azure does not say
  * @param arm whether its processors are Arm64
+ * @param generations of the images that it boots, such as {@code V1,V2}; empty if unknown
  * @param allowed whether the subscription may use the size in this region
  * @param zones zones in which the subscription may use it
  * @param capabilities what the size supports in the whole region
  * @param ultraZones zones in which it supports ultra disks
  */
-record OfferedSize(
+public record OfferedSize(
+    String name,
     String family,
     double cpus,
     double memoryGb,
     boolean arm,
+    String generations,
     boolean allowed,
     Set<String> zones,
     Set<Capability> capabilities,
     Set<String> ultraZones) {
+  /** What kubeadm requires. */
+  public static final double LEAST_CPUS = 2;
+
+  public static final double LEAST_MEMORY_GB = 2;
 
   /**
    * Whether the size has the capability in a zone; an empty zone stands for one that Azure chooses.
    */
-  boolean can(Capability capability, String zone) {
+  public boolean can(Capability capability, String zone) {
     return capabilities.contains(capability)
         || (capability == Capability.ULTRA_DISKS && ultraZones.contains(zone));
   }
 
+  /** An unknown generation or architecture is empty, and fits. */
+  public boolean boots(String generation, String architecture) {
+    return (generations.isEmpty() || generations.contains(generation))
+        && (architecture.isEmpty() || arm == architecture.equalsIgnoreCase("Arm64"));
+  }
+
   /** Reads an element of Azure's list of sizes. */
-  static OfferedSize read(ObjectNode sku, String location) {
+  public static OfferedSize read(ObjectNode sku, String location) {
     JsonNode place = place(sku, location);
     Set<String> zones = texts(place.path("zones"));
     boolean allowed = true;
@@ -58,10 +70,12 @@ record OfferedSize(
       }
     }
     return new OfferedSize(
+        sku.path("name").asText(),
         sku.path("family").asText(),
         number(sku, "vCPUs"),
         number(sku, "MemoryGB"),
         value(sku, "CpuArchitectureType").equalsIgnoreCase("Arm64"),
+        value(sku, "HyperVGenerations"),
         allowed,
         zones,
         capabilities(sku),
@@ -93,7 +107,7 @@ record OfferedSize(
     return value.isEmpty() ? 0 : Double.parseDouble(value);
   }
 
-  static String value(JsonNode holder, String capability) {
+  public static String value(JsonNode holder, String capability) {
     for (JsonNode one : holder.path("capabilities")) {
       if (one.path("name").asText().equals(capability)) {
         return one.path("value").asText();
