@@ -109,6 +109,11 @@ public interface ProviderDescriptor {
     return addonPolicy().map(policy -> policy.rights(policy.featuresOf(objects))).orElse(List.of());
   }
 
+  /** Whether the provider and the charts among these objects share an account that has one role. */
+  default boolean needsJointRole(List<? extends JsonNode> objects) {
+    return false;
+  }
+
   /** The rights that the cloud controller and the storage driver need inside a cluster. */
   default Optional<ProviderPolicy> addonPolicy() {
     return Optional.empty();

@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The rights that a provider needs in its cloud, by feature. They come from the resource {@code
@@ -154,11 +156,31 @@ public final class ProviderPolicy {
     }
     List<String> pair = List.of(sign.split("=", 2));
     if (kind.equals("ClusterClass")) {
-      // A patch may set the field to any value, by its path or in a template.
-      return object.at("/spec/patches").toString().contains(pair.get(0));
+      JsonNode patches = object.at("/spec/patches");
+      if (pair.size() == 1) {
+        return patches.toString().contains(sign);
+      }
+      // A patch may copy a whole object from a variable.
+      return object.at("/spec/variables").findValues("properties").stream()
+              .anyMatch(properties -> properties.has(pair.get(0)))
+          || patches.findParents("path").stream()
+              .anyMatch(patch -> maySet(patch, pair.get(0), pair.get(1)));
     }
     return object.path("spec").findValues(pair.get(0)).stream()
         .anyMatch(value -> pair.size() == 1 ? isSet(value) : value.asText().equals(pair.get(1)));
+  }
+
+  /** A variable or a template may give the field any value. */
+  private static boolean maySet(JsonNode patch, String field, String value) {
+    boolean atField = patch.path("path").asText().endsWith("/" + field);
+    if (patch.has("value")) {
+      return (atField && patch.get("value").asText().equals(value))
+          || patch.get("value").findValuesAsText(field).contains(value);
+    }
+    return atField
+        || Pattern.compile("(?<![\\w.])" + Pattern.quote(field) + "\\b")
+            .matcher(patch.at("/valueFrom/template").asText())
+            .find();
   }
 
   /** An empty object counts: {@code ipv6: {}} turns a feature on. */
@@ -179,6 +201,11 @@ public final class ProviderPolicy {
   /** The policy for these features, in the cloud's own form. */
   public String write(List<String> chosen, List<? extends JsonNode> objects) {
     return format.write(rights(chosen), objects);
+  }
+
+  /** One policy for these features and for further rights. */
+  public String write(List<String> chosen, List<Right> further, List<? extends JsonNode> objects) {
+    return format.write(Stream.concat(rights(chosen).stream(), further.stream()).toList(), objects);
   }
 
   /** JSON with each list item on a line of its own, so that people can read and compare it. */

@@ -2,7 +2,12 @@ package io.clusterapi.vsphere;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.addons.HelmChartProxy;
+import io.clusterapi.model.check.Finding;
 import io.clusterapi.model.check.Subjects;
+import io.clusterapi.model.manifest.Limits;
+import io.clusterapi.model.manifest.Manifests;
 import io.clusterapi.provider.check.CloudCheck;
 import io.clusterapi.provider.contract.CheckContract;
 import io.clusterapi.provider.contract.Surroundings;
@@ -10,7 +15,10 @@ import io.clusterapi.simulator.cloud.Fault;
 import io.clusterapi.vsphere.cloud.VSphereReader;
 import io.clusterapi.vsphere.planning.VSphereCheck;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,5 +106,49 @@ Network.Assign on Network | network.devices[0].networkName
     domains.add("rack-a");
     withheld.add("Host.Inventory.EditCluster on ClusterComputeResource");
     assertFailed(check(objects), "VSphereFailureDomain spec.topology.hosts", "EditCluster");
+  }
+
+  @Test
+  void aMissingTemplateGetsAlternatives() {
+    List<Finding> findings = check(KIND, "template: ubuntu-2404-kube-v1.35.77");
+
+    assertFailed(findings, SPEC + "template", "v1.35.77");
+    assertThat(findings.get(0).remedy()).contains("ubuntu-2404-kube-v1.35.7, ");
+  }
+
+  @Test
+  void theCsiDriverNeedsAUserWithADomain() {
+    assertFailed(checkWithCsiUser("storage"), "HelmChartProxy spec.valuesFrom", "domain");
+    assertThat(checkWithCsiUser("storage@vsphere.local")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Administrator@vsphere.local", "VSPHERE.LOCAL\\\\administrator"})
+  void aSharedAccountNeedsThePrivilegesOfTheAddonsToo(String user) {
+    List<Finding> findings = checkWithCsiUser(user);
+
+    assertThat(findings).allMatch(finding -> finding.result() == Finding.Result.FAILED);
+    assertThat(findings.toString())
+        .contains("Cns.Searchable", "Datastore.FileManagement", "AddExistingDisk")
+        .doesNotContain("AddRemoveDevice", "dministrator");
+  }
+
+  private List<Finding> checkWithCsiUser(String user) {
+    byte[] values =
+        "global: {config: {vcenter: {vc: {user: '%s'}}}}"
+            .formatted(user)
+            .getBytes(StandardCharsets.UTF_8);
+    String chart =
+        "{metadata: {name: storage}, spec: {chartName: vsphere-csi, valuesFrom: [{secretName: addons}]}}";
+    List<HasMetadata> objects = new ArrayList<>(fixture.declared());
+    objects.add(Mapper.value(Manifests.value(chart, Limits.DEFAULT), HelmChartProxy.class));
+    objects.add(
+        new SecretBuilder()
+            .withNewMetadata()
+            .withName("addons")
+            .endMetadata()
+            .addToData("values.yaml", Base64.getEncoder().encodeToString(values))
+            .build());
+    return check(objects);
   }
 }

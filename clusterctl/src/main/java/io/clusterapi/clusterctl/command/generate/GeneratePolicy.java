@@ -13,6 +13,7 @@ import io.clusterapi.model.manifest.ManifestObject;
 import io.clusterapi.model.manifest.Manifests;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -80,16 +81,34 @@ final class GeneratePolicy implements Runnable {
           "The files have no chart that needs rights.",
           "Generate them with --flavor complete, or leave -f out.");
     }
+    ProviderDescriptor descriptor = ProviderCatalog.named(provider).orElseThrow();
     if (listFeatures) {
       chosen.forEach(terminal.out()::println);
+    } else if (descriptor.needsJointRole(objects)) {
+      printJointRole(
+          policy,
+          chosen,
+          (addons ? descriptor.policy() : descriptor.addonPolicy()).orElseThrow(),
+          objects);
     } else {
       terminal.out().println(policy.write(chosen, objects));
       policy.notes(chosen).forEach(note -> terminal.err().println("note: " + note));
-      if (!addons
-          && !ProviderCatalog.named(provider).orElseThrow().addonRights(objects).isEmpty()) {
+      if (!addons && !descriptor.addonRights(objects).isEmpty()) {
         terminal.err().println("note: The charts need rights of their own, which --addons prints.");
       }
     }
+  }
+
+  private void printJointRole(
+      ProviderPolicy policy, List<String> chosen, ProviderPolicy other, List<ObjectNode> objects) {
+    List<String> used = other.featuresOf(objects);
+    terminal.out().println(policy.write(chosen, other.rights(used), objects));
+    terminal
+        .err()
+        .println(
+            "note: The provider and the add-ons share an account, so this one role covers both.");
+    Stream.concat(policy.notes(chosen).stream(), other.notes(used).stream())
+        .forEach(note -> terminal.err().println("note: " + note));
   }
 
   private List<ObjectNode> read(String file) {

@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class GeneratePolicyTest extends CommandTest {
   private void write(String file, String... kindsAndSpecs) throws IOException {
@@ -137,5 +139,68 @@ class GeneratePolicyTest extends CommandTest {
               .formatted(options, out, err, code));
     }
     assertThat(all.toString()).isEqualTo(TestObjects.golden("generate-policy.txt", all.toString()));
+  }
+
+  @Test
+  void aSharedVSphereAccountGetsOneJointRole() throws IOException {
+    String file =
+        """
+    {apiVersion: x.example/v1, kind: VSphereCluster, metadata: {name: demo}}
+    ---
+    {apiVersion: v1, kind: Secret, metadata: {name: demo}, stringData: {username: capi@lab}}
+    ---
+    {apiVersion: v1, kind: Secret, metadata: {name: addons}, stringData: {values.yaml: "user: %s"}}
+    ---
+    apiVersion: x.example/v1
+    kind: HelmChartProxy
+    metadata: {name: storage}
+    spec: {chartName: vsphere-csi, valuesFrom: [{secretName: addons}]}
+    """;
+    Files.writeString(folder.resolve("shared.yaml"), file.formatted("capi@lab"));
+    Files.writeString(folder.resolve("separate.yaml"), file.formatted("csi@lab"));
+
+    assertThat(print("-f shared.yaml"))
+        .contains("Cns.Searchable", "Network.Assign")
+        .isEqualTo(print("-f shared.yaml --addons"));
+    assertThat(print("-f separate.yaml")).doesNotContain("Cns.Searchable");
+    assertThat(print("-f separate.yaml --addons")).doesNotContain("Network.Assign");
+  }
+
+  @Test
+  void theAzureAddonsMayChangeScaleSetsOnRequest() throws IOException {
+    write(
+        "azure.yaml",
+        "AzureMachinePool",
+        "{}",
+        "HelmChartProxy",
+        "{chartName: cloud-provider-azure}");
+
+    assertThat(print("-f azure.yaml --addons")).doesNotContain("virtualMachineScaleSets/write");
+    assertThat(err.toString()).contains("--features pools");
+    assertThat(print("-f azure.yaml --addons --features pools"))
+        .contains("virtualMachineScaleSets/write", "virtualMachineScaleSets/virtualMachines/write");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+    path: /spec/identityRef/name, valueFrom: {variable: identity} | false
+    path: /spec/identity, value: UserAssigned | false
+    path: /spec/identity, value: SystemAssigned | true
+    path: /spec, value: {identity: SystemAssigned} | true
+    path: /spec/identity, valueFrom: {variable: kind} | true
+    path: /spec, valueFrom: {template: "identity: {{ .kind }}"} | true
+    """)
+  void aClassMayAssignRolesOnlyIfAPatchCanNeedIt(String patch, boolean needed) throws IOException {
+    write(
+        "class.yaml",
+        "AzureClusterTemplate",
+        "{}",
+        "ClusterClass",
+        "{patches: [{definitions: [{jsonPatches: [{%s}]}]}]}".formatted(patch));
+
+    assertThat(print("-f class.yaml").contains("roleAssignments/write")).isEqualTo(needed);
   }
 }

@@ -2,14 +2,20 @@ package io.clusterapi.vsphere.cloud;
 
 import io.clusterapi.loop.fairness.SharedAnswer;
 import io.clusterapi.provider.check.CloudReader;
+import io.clusterapi.provider.check.OptionalRead;
 import io.clusterapi.provider.check.ResourceSearch;
+import io.clusterapi.provider.check.planning.Alternatives;
 import io.clusterapi.provider.check.planning.Query;
+import io.clusterapi.provider.driver.CloudException;
+import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.limit.SteadyClock;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.vsphere.cloud.client.ManagedObject;
 import io.clusterapi.vsphere.cloud.client.Properties;
 import io.clusterapi.vsphere.cloud.client.VSphereCalls;
+import io.clusterapi.vsphere.cloud.client.VSphereFailures;
+import io.clusterapi.vsphere.cloud.inventory.Finder;
 import io.clusterapi.vsphere.cloud.inventory.Inventory;
 import io.clusterapi.vsphere.cloud.inventory.InventoryKind;
 import io.clusterapi.vsphere.cloud.inventory.ZoneDriver;
@@ -62,6 +68,15 @@ public final class VSphereReader implements CloudReader {
   public Uni<?> read(Account account, Query<?> query) {
     if (query instanceof VSphereCheck.Resolve wanted) {
       return resolve(account, wanted).replaceWith(true);
+    }
+    if (query instanceof VSphereCheck.LackingIfShared wanted) {
+      return calls
+          .user(account)
+          .flatMap(
+              user ->
+                  wanted.addon().is(user)
+                      ? read(account, wanted.lacking())
+                      : Uni.createFrom().item(Optional.empty()));
     }
     if (query instanceof VSphereCheck.Lacking wanted) {
       // The question for the object itself reports why it was not found.
@@ -135,8 +150,17 @@ public final class VSphereReader implements CloudReader {
       case TEMPLATE ->
           inventory
               .template(account, center, wanted.source())
+              .onFailure(
+                  failure ->
+                      failure instanceof CloudException cloud
+                          && cloud.failure().category() == Category.NOT_YET
+                          && cloud.failure().code().isEmpty())
+              .recoverWithUni(
+                  failure ->
+                      failWithTemplates(account, center, wanted.name(), (CloudException) failure))
               .invoke(template -> Inventory.snapshot(template, wanted.source()))
               .map(Properties::object);
+      case VCENTER -> Uni.createFrom().item(Finder.ROOT);
       case FOLDER -> inventory.folder(account, center, wanted.name());
       case COMPUTE_CLUSTER -> inventory.computeCluster(account, wanted.placement());
       case RESOURCE_POOL -> inventory.pool(account, center, wanted.placement());
@@ -151,6 +175,18 @@ public final class VSphereReader implements CloudReader {
               wanted.name(),
               "spec.network.devices[].networkName");
     };
+  }
+
+  private Uni<Properties> failWithTemplates(
+      Account account, String center, String name, CloudException missing) {
+    return OptionalRead.orElse(inventory.similarTemplates(account, center, name), List.<String>of())
+        .map(
+            names ->
+                missing.failure().message()
+                    + Alternatives.describe(". The datacenter has the templates ", names.stream()))
+        .flatMap(
+            message ->
+                Uni.createFrom().failure(VSphereFailures.exception(Category.NOT_YET, message)));
   }
 
   @Override

@@ -1,11 +1,13 @@
 package io.clusterapi.vsphere.planning;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.ProviderPolicy;
 import io.clusterapi.model.check.FieldRef;
 import io.clusterapi.model.check.Finding;
 import io.clusterapi.model.check.Subjects;
 import io.clusterapi.model.infrastructure.vsphere.VSphereDeploymentZone;
+import io.clusterapi.model.infrastructure.vsphere.descriptor.AddonAccount;
 import io.clusterapi.provider.check.planning.CheckRules;
 import io.clusterapi.provider.check.planning.Complaints;
 import io.clusterapi.provider.check.planning.Lookup;
@@ -17,6 +19,7 @@ import io.clusterapi.provider.check.planning.Sketch;
 import io.clusterapi.provider.part.PartOutcome;
 import io.clusterapi.provider.part.PartSpec;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -25,11 +28,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The questions of a check on vSphere. */
 public final class VSphereCheck implements CheckRules {
-  /** The objects that a clone needs. */
+  /** The objects that a clone or a volume needs. */
   public enum Item {
+    VCENTER(Subjects.RIGHTS, "(Cns|StorageProfile)\\..*"),
     TEMPLATE(Subjects.TEMPLATE, "VirtualMachine\\.Provisioning\\..*"),
     FOLDER(Subjects.PLACEMENT, "(VirtualMachine\\.(Config|Interact|Inventory)|VApp)\\..*"),
     RESOURCE_POOL(Subjects.PLACEMENT, "Resource\\..*"),
@@ -46,6 +51,10 @@ public final class VSphereCheck implements CheckRules {
       this.subject = subject;
       this.privileges = privileges;
     }
+
+    private List<String> select(Set<String> all) {
+      return all.stream().filter(one -> one.matches(privileges)).toList();
+    }
   }
 
   public record Login() implements Query<Boolean> {}
@@ -58,6 +67,9 @@ public final class VSphereCheck implements CheckRules {
   public record Resolve(Item item, String name, Params.Placement placement, Params.Source source)
       implements Query<Boolean> {
     String describe() {
+      if (item == Item.VCENTER) {
+        return "the vCenter itself";
+      }
       String kind = item.name().toLowerCase(Locale.ROOT).replace('_', ' ');
       return name == null || name.isEmpty() ? "the default " + kind : "the " + kind + " " + name;
     }
@@ -65,6 +77,10 @@ public final class VSphereCheck implements CheckRules {
 
   /** Those of the privileges that the user lacks; no list if the object was not found. */
   public record Lacking(Resolve object, List<String> privileges)
+      implements Query<Optional<List<String>>> {}
+
+  /** No list if the add-on has its own account, with which a check does not log in. */
+  public record LackingIfShared(AddonAccount addon, Lacking lacking)
       implements Query<Optional<List<String>>> {}
 
   /** Fails if vCenter has no storage policy of this name. */
@@ -153,6 +169,67 @@ public final class VSphereCheck implements CheckRules {
     return probes;
   }
 
+  @Override
+  public List<Probe<?>> addonRights(
+      List<Sketch> machines, List<ProviderPolicy.Right> needed, List<ObjectNode> objects) {
+    List<Probe<?>> probes = new ArrayList<>();
+    for (AddonAccount addon : AddonAccount.findAll(objects)) {
+      machines.stream().limit(1).forEach(sketch -> probes.add(domain(addon, sketch.site())));
+      Set<Resolve> asked = new HashSet<>();
+      for (Sketch sketch : machines) {
+        sketch
+            .all(PartKinds.MACHINE, Params.Machine.class)
+            .flatMap(
+                machine ->
+                    Stream.concat(
+                        objects(sketch.site(), machine).values().stream(),
+                        Stream.of(new Resolve(Item.VCENTER, "", machine.placement(), null))))
+            .filter(asked::add)
+            .map(
+                object -> new Lacking(object, object.item().select(ProviderPolicy.actions(needed))))
+            .filter(query -> !query.privileges().isEmpty())
+            .forEach(query -> probes.add(sharedRole(addon, query, sketch.site())));
+      }
+    }
+    return probes;
+  }
+
+  private static Probe<?> domain(AddonAccount addon, Site site) {
+    Question question =
+        new Question(
+            Subjects.CREDENTIALS, addon.field(), "In the Secret, write the user as NAME@DOMAIN");
+    return Probe.of(
+        question,
+        site.account(),
+        new Login(),
+        any ->
+            addon.hasDomain()
+                ? question.passed("The CSI driver's user has a domain")
+                : question.failed("The CSI driver does not start with a user that has no domain"));
+  }
+
+  private static Probe<?> sharedRole(AddonAccount addon, Lacking query, Site site) {
+    Question question =
+        new Question(
+            Subjects.RIGHTS,
+            addon.field(),
+            "Add them to the user's existing role, because a second role on that object replaces the first. See: clusterctl generate policy -f FILE --addons");
+    String object = query.object().describe();
+    Function<List<String>, Finding> judge =
+        lacking ->
+            lacking.isEmpty()
+                ? question.passed("The CSI driver has the privileges on " + object)
+                : question.failed(
+                    "On %s, the user of the provider and the CSI driver lacks %s"
+                        .formatted(object, Complaints.list(lacking)));
+    return new Probe<>(
+        question,
+        site.account(),
+        new LackingIfShared(addon, query),
+        false,
+        answer -> answer.map(judge).stream().toList());
+  }
+
   /** A failure domain may be a stored object, whose features the files do not show. */
   private static Optional<Probe<?>> groups(Sketch cluster, Site site, Params.Placement at) {
     Resolve object = new Resolve(Item.COMPUTE_CLUSTER, at.computeCluster(), at, null);
@@ -192,8 +269,7 @@ public final class VSphereCheck implements CheckRules {
 
   private static Optional<Probe<?>> privileges(
       Site site, FieldRef field, Resolve object, Set<String> all) {
-    List<String> needed =
-        all.stream().filter(one -> one.matches(object.item().privileges)).toList();
+    List<String> needed = object.item().select(all);
     Question question =
         new Question(
             Subjects.RIGHTS,

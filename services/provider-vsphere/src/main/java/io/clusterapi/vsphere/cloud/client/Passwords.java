@@ -1,6 +1,7 @@
 package io.clusterapi.vsphere.cloud.client;
 
 import io.clusterapi.loop.credential.Credential;
+import io.clusterapi.model.infrastructure.vsphere.descriptor.AddonAccount;
 import io.clusterapi.provider.secret.KeptCredentials;
 import io.clusterapi.vsphere.cloud.client.Credentials.Login;
 import io.clusterapi.vsphere.planning.VCenterAccount;
@@ -49,8 +50,7 @@ final class Passwords {
   }
 
   private Credential credential(Login login) {
-    // To vCenter, DOMAIN\name and name@domain are one user, in any case.
-    String user = login.username().replaceFirst("^(.+)\\\\(.+)$", "$2@$1").toLowerCase(Locale.ROOT);
+    String user = AddonAccount.normalize(login.username());
     String host = String.valueOf(address.getHost()).toLowerCase(Locale.ROOT);
     return Credential.password("vCenter", host, user, login.password(), login.origin());
   }

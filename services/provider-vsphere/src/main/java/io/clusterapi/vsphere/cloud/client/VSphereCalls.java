@@ -30,6 +30,7 @@ public final class VSphereCalls implements AutoCloseable {
 
   private final LimitedCalls limited;
   private final VCenters vcenters;
+  private final Credentials credentials;
 
   public VSphereCalls(
       Vertx vertx,
@@ -40,6 +41,7 @@ public final class VSphereCalls implements AutoCloseable {
       RateLimiter limiter,
       ScheduledExecutorService scheduler) {
     this.limited = new LimitedCalls(limiter, VSphereFailures::of);
+    this.credentials = credentials;
     this.vcenters =
         new VCenters(
             account ->
@@ -134,6 +136,11 @@ public final class VSphereCalls implements AutoCloseable {
                     .filter(i -> !held.get(i).text().equals("true"))
                     .mapToObj(privileges::get)
                     .toList());
+  }
+
+  /** The name with which the account logs in. */
+  public Uni<String> user(Account account) {
+    return credentials.of(VCenterAccount.of(account)).map(Credentials.Login::username);
   }
 
   /** The object at an inventory path. */

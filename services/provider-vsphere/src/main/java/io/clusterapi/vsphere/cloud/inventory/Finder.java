@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  */
 public final class Finder {
   /** The root folder of every vCenter. */
-  private static final ManagedObject ROOT = new ManagedObject("Folder", "group-d1");
+  public static final ManagedObject ROOT = new ManagedObject("Folder", "group-d1");
 
   private static final Pattern REFERENCE = Pattern.compile("([A-Z]\\w+):([\\w-]+)");
   private static final int MOST_SHOWN = 10;

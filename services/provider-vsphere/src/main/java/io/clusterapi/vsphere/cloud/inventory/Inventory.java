@@ -1,5 +1,6 @@
 package io.clusterapi.vsphere.cloud.inventory;
 
+import io.clusterapi.provider.check.planning.Alternatives;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.vsphere.cloud.client.ManagedObject;
@@ -11,6 +12,7 @@ import io.clusterapi.vsphere.planning.Params;
 import io.smallrye.mutiny.Uni;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +27,9 @@ public final class Inventory {
 
   /** The resource pool in upstream's example, which is also its default. */
   private static final String ANY_POOL = "*/Resources";
+
+  private static final String IS_TEMPLATE = "config.template";
+  private static final int MOST_CANDIDATES = 500;
 
   private static final String OWNER = "owner";
   private static final String ROOT_POOL = "resourcePool";
@@ -105,6 +110,35 @@ public final class Inventory {
                         ? List.of(CURRENT, DEVICES)
                         : List.of(CURRENT, DEVICES, SNAPSHOTS)))
         .map(all -> all.get(0));
+  }
+
+  /**
+   * The templates with the most similar names. It omits ordinary VMs, which may be another
+   * tenant's.
+   */
+  public Uni<List<String>> similarTemplates(Account account, String center, String wanted) {
+    Comparator<String> order = Alternatives.nearestTo(wanted.replaceFirst(".*/", ""));
+    return finder
+        .find(account, InventoryKind.TEMPLATE, center, "*")
+        .map(
+            all ->
+                all.stream()
+                    .sorted(Comparator.comparing(Finder.Found::name, order))
+                    .limit(MOST_CANDIDATES)
+                    .map(Finder.Found::object)
+                    .toList())
+        .flatMap(
+            objects ->
+                objects.isEmpty()
+                    ? Uni.createFrom().item(List.<Properties>of())
+                    : calls.properties(account, objects, List.of(Properties.NAME, IS_TEMPLATE)))
+        .map(
+            all ->
+                all.stream()
+                    .filter(one -> one.text(IS_TEMPLATE).equals("true"))
+                    .map(one -> one.text(Properties.NAME))
+                    .sorted(order)
+                    .toList());
   }
 
   /**

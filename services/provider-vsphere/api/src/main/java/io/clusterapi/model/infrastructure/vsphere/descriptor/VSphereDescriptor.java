@@ -115,6 +115,12 @@ public final class VSphereDescriptor
   }
 
   @Override
+  public boolean needsJointRole(List<? extends JsonNode> objects) {
+    return AddonAccount.findAll(objects).stream()
+        .anyMatch(account -> account.isInSecretOf(objects));
+  }
+
+  @Override
   public Optional<ProviderPolicy> addonPolicy() {
     return Optional.of(
         ProviderPolicy.ofAddons(
