@@ -44,12 +44,17 @@ class ReferenceTest {
     check("reasons.md", ReasonsPage.render());
   }
 
+  @Test
+  void thePageOfPinnedFactsIsThatOfTheTable() throws IOException {
+    check("pinned.md", PinnedPage.render());
+  }
+
   /** The rules for hand-written pages skip this folder. */
   @Test
   void theFolderHoldsNoHandWrittenPage() throws IOException {
     try (Stream<Path> files = Files.list(FOLDER)) {
       assertThat(files.map(file -> file.getFileName().toString()))
-          .isSubsetOf("kinds.md", "clusterctl.md", "settings.md", "reasons.md");
+          .isSubsetOf("kinds.md", "clusterctl.md", "settings.md", "reasons.md", "pinned.md");
     }
   }
 

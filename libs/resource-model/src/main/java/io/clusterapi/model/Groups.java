@@ -10,6 +10,9 @@ public final class Groups {
   /** The label in which a Cluster of the complete flavor names its network plug-in. */
   public static final String NETWORK_LABEL = "addons.clusterapi.io/network";
 
+  /** On a ClusterClass with add-ons, and on its Clusters, which the add-ons select by it. */
+  public static final String ADDON_CLASS_LABEL = "addons.clusterapi.io/class";
+
   public static final String INFRASTRUCTURE = "infrastructure.cluster.x-k8s.io";
   public static final String IPAM = "ipam.cluster.x-k8s.io";
 

@@ -12,6 +12,7 @@ import io.clusterapi.clusterctl.command.options.Seconds;
 import io.clusterapi.clusterctl.command.options.Terminal;
 import io.clusterapi.clusterctl.progress.ClusterFollower;
 import io.clusterapi.clusterctl.tree.ClusterObjects;
+import io.clusterapi.model.pinned.VersionWarnings;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -99,6 +100,8 @@ public final class UpgradeCluster implements Runnable {
       out.printf("Cluster %s/%s runs %s already.%n", namespace, name, request.to());
       return;
     }
+    VersionWarnings.forVersion(request.to())
+        .ifPresent(warning -> terminal.err().println("Warning: " + warning));
     out.printf("Plan for cluster %s/%s:%n", namespace, name);
     plan.lines().forEach(out::println);
     out.println();

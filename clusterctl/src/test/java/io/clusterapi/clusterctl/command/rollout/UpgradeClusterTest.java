@@ -77,6 +77,14 @@ class UpgradeClusterTest extends CommandTest {
   }
 
   @Test
+  void thePlanForAnUnknownVersionHasAWarning() {
+    given("a cluster at v1.33.4");
+    upgrade("--to v1.38.0 --dry-run");
+
+    assertThat(err.toString()).contains("Warning: Kubernetes v1.38.0 is newer than v1.37");
+  }
+
+  @Test
   void aLastingErrorOfAMachineShowsWhileTheCommandWaitsAndWhenItGivesUp() {
     given("a cluster at v1.33.4");
     upgrade("--to v1.34.2 --timeout 0");

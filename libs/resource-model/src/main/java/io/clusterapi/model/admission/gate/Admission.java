@@ -49,6 +49,7 @@ import io.clusterapi.model.admission.operations.OperationFields;
 import io.clusterapi.model.admission.operations.RolloutPolicyRules;
 import io.clusterapi.model.admission.operations.SnapshotStoreRules;
 import io.clusterapi.model.admission.operations.UpgradeCheckRules;
+import io.clusterapi.model.pinned.VersionWarnings;
 import io.clusterapi.model.rollout.HeldEdits;
 import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.model.schema.FieldValidation;
@@ -207,6 +208,7 @@ public final class Admission {
           : SupportedValues.narrow(refused, result, trial -> errorsOfRules(kind, trial, existing));
     }
     existing.ifPresent(old -> HeldEdits.warnings(result, old).forEach(problems::warn));
+    VersionWarnings.forObject(result, existing).ifPresent(problems::warn);
     return new Admitted(Mapper.ordered(result), problems.warnings());
   }
 
