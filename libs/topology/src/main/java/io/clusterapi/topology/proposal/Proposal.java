@@ -19,6 +19,7 @@ import io.clusterapi.topology.ClassCheck;
 import io.clusterapi.topology.TopologyCheck;
 import io.clusterapi.topology.extension.ClassVariables;
 import io.clusterapi.topology.extension.ExternalPatches;
+import io.clusterapi.topology.plan.AddonLabels;
 import io.clusterapi.topology.plan.ClassInUse;
 import io.clusterapi.topology.plan.CurrentTopology;
 import io.clusterapi.topology.plan.SecretRestriction;
@@ -26,6 +27,7 @@ import io.clusterapi.topology.plan.TemplateKey;
 import io.clusterapi.topology.plan.TopologyFailure;
 import io.clusterapi.topology.plan.TopologyNames;
 import io.clusterapi.topology.plan.TopologyPlanner;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -136,13 +138,16 @@ public final class Proposal {
             .map(machine -> Mapper.fromTree(machine, Machine.class))
             .toList();
     refuse(key, TopologyCheck.complete(tree, findStored(key), spec, machines));
+    ObjectNode clusterClass = find(classKey(cluster)).orElseThrow();
+    AddonLabels.inherit(
+        cluster.getMetadata(), Mapper.value(clusterClass.path("metadata"), ObjectMeta.class));
     TopologyNames.setReferences(cluster, spec);
     Map<TemplateKey, ObjectNode> templates = new HashMap<>();
     for (TemplateKey template : TemplateKey.all(ClassInUse.of(cluster, spec))) {
       find(templateKey(cluster, template))
           .ifPresent(one -> templates.put(template, Conversion.shown(one, template.apiVersion())));
     }
-    List<ObjectNode> inputs = new ArrayList<>(List.of(tree, find(classKey(cluster)).orElseThrow()));
+    List<ObjectNode> inputs = new ArrayList<>(List.of(tree, clusterClass));
     inputs.addAll(templates.values());
     try {
       List<ObjectNode> before = objects(cluster, spec);

@@ -25,6 +25,7 @@ import io.clusterapi.planning.Note;
 import io.clusterapi.topology.extension.ClassVariables;
 import io.clusterapi.topology.extension.Hook;
 import io.clusterapi.topology.extension.HookCall;
+import io.clusterapi.topology.plan.AddonLabels;
 import io.clusterapi.topology.plan.ClassInUse;
 import io.clusterapi.topology.plan.TopologyFailure;
 import io.clusterapi.topology.plan.TopologyLabels;
@@ -160,6 +161,7 @@ public final class TopologyStep {
       showWait(creation.get(), ClusterReason.ClusterCreating.name(), "");
       return;
     }
+    AddonLabels.inherit(cluster.getMetadata(), clusterClass.get().getMetadata());
     TopologyNames.setReferences(cluster, clusterClass.get().getSpec());
     // A hook that passes changes the Cluster's annotations, and so makes the next plan due.
     Optional<LifecycleHooks.Wait> wait = hooks.awaitNext(findUpgradeHook());
