@@ -2,17 +2,17 @@
 apiVersion: addons.cluster.x-k8s.io/v1alpha1
 kind: HelmChartProxy
 metadata:
-  name: "${CLUSTER_NAME}-network"
+  name: "@{owner}-network"
   namespace: "${NAMESPACE:=default}"
   annotations:
     addons.clusterapi.io/keep-releases: ""
 spec:
   clusterSelector:
     matchLabels:
-      cluster.x-k8s.io/cluster-name: "${CLUSTER_NAME}"
+      @{owner-label}: "@{owner}"
   repoURL: https://helm.cilium.io
   chartName: cilium
-  version: 1.20.0
+  version: @{chart.cilium}
   releaseName: cilium
   namespace: kube-system
   options: {wait: true}
@@ -20,6 +20,9 @@ spec:
     ipam: {mode: kubernetes}
     routingMode: tunnel
     tunnelProtocol: vxlan
+    #if CILIUM_TUNNEL_PORT
+    tunnelPort: ${CILIUM_TUNNEL_PORT:=}
+    #endif
     # A second replica would need a second Node.
     operator: {replicas: 1}
     # Nobody would renew Hubble's certificates.

@@ -185,7 +185,7 @@ class ClassFlavorsTest {
     }
     arguments.addAll(List.of(source));
     Map<String, String> all = new HashMap<>(values);
-    if (arguments.stream().anyMatch(argument -> argument.matches("--flavor=(complete|aks.*)"))) {
+    if (arguments.stream().anyMatch(argument -> argument.matches("--flavor=(complete|aks).*"))) {
       ProviderCatalog.named(provider)
           .orElseThrow()
           .templateDefaults(VERSIONS.get(0))

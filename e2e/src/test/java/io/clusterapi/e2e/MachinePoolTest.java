@@ -161,7 +161,8 @@ public class MachinePoolTest {
     String example =
         Files.readString(Settings.root().resolve("examples/azure-windows-workers.yaml"))
             .replace("demo", "windows")
-            .replace("v1.35.3", version);
+            .replace("eastus2", "westeurope")
+            .replace("v1.35.7", version);
     return new Bundle(
         Stream.of(
                 new Recipe("azure", "default", "windows", version, 1, 0).bundle(List.of()),

@@ -28,11 +28,14 @@ public final class BuiltInTemplates {
     return read(infrastructure, flavor, variable -> Optional.empty());
   }
 
-  /** The text of a template, with the network plug-in that the values choose. */
+  /** The text of a template, with the CNI plugin and the optional parts that the values choose. */
   public static String read(
       String infrastructure, String flavor, Function<String, Optional<String>> values) {
     String own = readOwn(infrastructure, flavor);
-    return flavor.equals(CompleteFlavor.NAME) ? own + CompleteFlavor.readPlugin(values) : own;
+    return TemplateComposer.compose(
+        CompleteFlavor.hasAddons(flavor) ? own + CompleteFlavor.readPlugin(values) : own,
+        BuiltInTemplates::readFile,
+        values);
   }
 
   private static String readOwn(String infrastructure, String flavor) {
@@ -56,21 +59,19 @@ public final class BuiltInTemplates {
               .collect(Collectors.joining("", "", "or name a template with --from FILE.")));
     }
     String file = "cluster-template" + (flavor.isEmpty() ? "" : "-" + flavor) + ".yaml";
-    return findFile(provider, file)
-        .orElseThrow(
-            () -> new IllegalStateException("the program lacks " + file + " of " + provider));
+    return readFile(provider + "/" + file);
   }
 
   /** The lines that tell what a provider's templates leave to the user. There may be none. */
   public static List<String> readGaps(String infrastructure, String flavor) {
     String provider = providerOf(infrastructure);
     // Flavors with the same first word may have a file of their own.
-    return findFile(provider, "gaps-" + flavor.split("-", 2)[0] + ".txt")
+    return findFile(provider + "/gaps-" + flavor.split("-", 2)[0] + ".txt")
         .or(
             () ->
-                flavor.equals(CompleteFlavor.NAME)
+                CompleteFlavor.hasAddons(flavor)
                     ? Optional.empty()
-                    : findFile(provider, "gaps.txt"))
+                    : findFile(provider + "/gaps.txt"))
         .orElse("")
         .lines()
         .toList();
@@ -80,8 +81,13 @@ public final class BuiltInTemplates {
     return infrastructure.isEmpty() ? "aws" : infrastructure.split(":", 2)[0];
   }
 
-  static Optional<String> findFile(String provider, String file) {
-    String path = "/templates/" + provider + "/" + file;
+  static String readFile(String file) {
+    return findFile(file)
+        .orElseThrow(() -> new IllegalStateException("the program lacks the template " + file));
+  }
+
+  private static Optional<String> findFile(String file) {
+    String path = "/templates/" + file;
     try (InputStream stream = BuiltInTemplates.class.getResourceAsStream(path)) {
       return stream == null
           ? Optional.empty()

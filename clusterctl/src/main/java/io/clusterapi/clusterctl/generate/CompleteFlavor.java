@@ -14,6 +14,9 @@ import java.util.stream.Stream;
 public final class CompleteFlavor {
   public static final String NAME = "complete";
 
+  /** The same cluster, created from a ClusterClass whose Clusters share the add-ons. */
+  public static final String TOPOLOGY = "complete-topology";
+
   /** The label in which a Cluster of this flavor names its plug-in. */
   public static final String LABEL = Groups.NETWORK_LABEL;
 
@@ -23,6 +26,10 @@ public final class CompleteFlavor {
   private static final Pattern REPOSITORY = Pattern.compile("(?m)^  repoURL: (\\S+)$");
 
   private CompleteFlavor() {}
+
+  public static boolean hasAddons(String flavor) {
+    return flavor.equals(NAME) || flavor.equals(TOPOLOGY);
+  }
 
   public static boolean existsFor(String infrastructure) {
     return ProviderCatalog.named(BuiltInTemplates.providerOf(infrastructure))
@@ -73,7 +80,7 @@ public final class CompleteFlavor {
   }
 
   private static String readChart(String plugin) {
-    return BuiltInTemplates.findFile("network", plugin + ".yaml").orElseThrow();
+    return BuiltInTemplates.readFile("network/" + plugin + ".yaml");
   }
 
   private static Stream<String> findRepositories(String template) {

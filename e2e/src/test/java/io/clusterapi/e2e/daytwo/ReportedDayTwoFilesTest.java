@@ -212,7 +212,7 @@ class ReportedDayTwoFilesTest {
         });
     assertThat(user.workers())
         .extracting(machine -> machine.at("/spec/version").asText())
-        .containsExactly("v1.35.3");
+        .containsExactly("v1.35.7");
 
     // The hook would hold the cluster's deletion.
     user.patch(DEPLOYMENT, "small-workers", "spec: {template: {metadata: {annotations: null}}}");

@@ -2,13 +2,12 @@ package io.clusterapi.e2e.fault;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.generate.BuiltInTemplates;
 import io.clusterapi.e2e.stack.ClassCluster;
-import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.local.cluster.Bundle;
 import io.clusterapi.model.rollout.Rollouts;
 import io.clusterapi.topology.plan.TopologyLabels;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +18,6 @@ import java.util.stream.IntStream;
 final class FleetRepository {
   static final String HOME = "default";
   static final String TENANT = "tenant";
-  private static final String TEMPLATE =
-      "services/provider-maas/api/src/main/resources/templates/maas/cluster-template-topology.yaml";
   private static final String IMAGE = "custom/ubuntu-2404-kube-v1.35.3";
 
   record Stage(String name, List<String> clusters, int limit) {}
@@ -55,7 +52,7 @@ final class FleetRepository {
             IMAGE);
     List<ObjectNode> all =
         Bundle.read(
-                Files.readString(Settings.root().resolve(TEMPLATE)),
+                BuiltInTemplates.read("maas", "topology"),
                 name -> Optional.ofNullable(values.get(name)))
             .objects();
     all.forEach(object -> object.withObject("/metadata").put("namespace", HOME));

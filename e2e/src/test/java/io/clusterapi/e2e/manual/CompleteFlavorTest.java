@@ -56,8 +56,12 @@ class CompleteFlavorTest {
 
   @ParameterizedTest
   @CsvSource({
-    "aws, v1.36.1, /image/tag, v1.36.0",
-    "azure, v1.37.2, /cloudNodeManager/imageTag, v1.37.0",
+    "aws, v1.36.1, /image/tag, v1.36.1",
+    "aws, v1.35.7, /image/tag, v1.35.2",
+    "aws, v1.40.0, /image/tag, v1.36.1",
+    "vsphere, v1.37.3, /daemonset/tag, v1.36.0",
+    "vsphere, v1.27.3, /daemonset/tag, v1.28.0",
+    "azure, v1.37.2, /cloudNodeManager/imageTag, v1.36.0",
     "vsphere, v1.32.9, /daemonset/tag, v1.32.2"
   })
   void theCloudControllerFollowsTheMinorVersion(
@@ -66,6 +70,26 @@ class CompleteFlavorTest {
 
     assertThat(render(findCharts(objects).get(0), objects, version).at(path).asText())
         .isEqualTo(tag);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "vsphere, VSPHERE_TLS_THUMBPRINT, ab:cd, 0, /config/thumbprint, AB:CD",
+    "vsphere, VSPHERE_TLS_THUMBPRINT, ab:cd, 1, /global/config/global/thumbprint, AB:CD",
+    "vsphere, CILIUM_TUNNEL_PORT, 8223, 2, /tunnelPort, 8223",
+    "vsphere, CILIUM_TUNNEL_PORT, '', 2, /tunnelPort, ''",
+    "maas, NETWORK_PLUGIN, calico, 0, /installation/typhaDeployment/spec/template/spec/tolerations/2/key, node.kubernetes.io/not-ready",
+    "azure, NETWORK_PLUGIN, none, 1, /linux/nodeAffinity/requiredDuringSchedulingIgnoredDuringExecution/nodeSelectorTerms/0/matchExpressions/0/key, topology.kubernetes.io/zone"
+  })
+  void theValuesFitWhatTheAddOnsRequire(
+      String cloud, String variable, String value, int chart, String path, String expected) {
+    List<ObjectNode> objects =
+        new Recipe(cloud, "team", "demo", Recipe.KUBERNETES, 1, 1)
+            .bundle(CompleteFlavor.NAME, List.of(Map.of(variable, value)))
+            .objects();
+
+    assertThat(render(findCharts(objects).get(chart), objects, Recipe.KUBERNETES).at(path).asText())
+        .isEqualTo(expected);
   }
 
   @Test

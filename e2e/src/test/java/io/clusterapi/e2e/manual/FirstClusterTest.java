@@ -123,7 +123,7 @@ class FirstClusterTest {
       reader.type("clusterctl upgrade cluster first --to v1.36.1 --yes");
       assertThat(listZones(cluster.awaitReady(1, 2))).isEqualTo(zones);
       if (!cloud.equals("maas")) {
-        awaitAddons(cluster);
+        awaitAddons(cluster, cloud.equals("aws") ? "v1.36.1" : "v1.36.0");
       }
       reader.follow(PAGE, "Remove everything");
     }
@@ -152,7 +152,7 @@ class FirstClusterTest {
         .toList();
   }
 
-  private static void awaitAddons(TestCluster cluster) {
+  private static void awaitAddons(TestCluster cluster, String tag) {
     try (KubernetesClient inside = WorkloadCluster.client(cluster)) {
       assertThat(
               inside
@@ -171,7 +171,7 @@ class FirstClusterTest {
               () ->
                   assertThat(
                           inside.apps().daemonSets().inNamespace("kube-system").list().toString())
-                      .contains("cloud-controller-manager:v1.36.0"));
+                      .contains("cloud-controller-manager:" + tag));
     }
   }
 

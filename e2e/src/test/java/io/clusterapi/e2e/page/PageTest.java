@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpServer;
 import io.clusterapi.benchmarks.browser.Chromium;
+import io.clusterapi.clusterctl.generate.CompleteFlavor;
 import io.clusterapi.e2e.stack.ClassCluster;
 import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.e2e.stack.OnTheStack;
@@ -18,6 +19,7 @@ import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.cluster.Bundle;
+import io.clusterapi.local.cluster.Recipe;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -454,6 +456,36 @@ class PageTest {
     user.open("/#/?show=deleted&q=page/kiosk");
     user.click("kiosk");
     user.sees(".past .tree", "kiosk");
+  }
+
+  @Test
+  @Order(16)
+  void aClusterOfTheCompleteClassGetsItsAddOns() throws IOException, InterruptedException {
+    TestCluster shop = new TestCluster(stack, "page-complete", "webshop");
+    Bundle file =
+        new Recipe("aws", shop.namespace(), shop.name(), Recipe.KUBERNETES, 1, 1)
+            .strictBundle(CompleteFlavor.TOPOLOGY, List.of());
+    new Bundle(file.objects().stream().skip(1).toList()).apply(stack.api(), line -> {});
+    try {
+      user.open("/#/");
+      user.click("New cluster");
+      user.choose("class", "aws-complete-cilium (AWS, in page-complete)");
+      user.sees("[data-field=nodeProfile]", "Instance profile");
+      user.fill("version", "v1.37.3");
+      user.fill("name", shop.name());
+      user.fill("region", REGION);
+      user.click("Show the plan");
+      user.sees("[data-plan=planned]", "2 machines will be created");
+      user.capture("complete-form");
+      user.click("Create");
+
+      awaitSettled(2);
+      user.seesCount(".tree [data-object^='HelmReleaseProxy/'][data-tone=good]", 3);
+      user.sees(".tree", "cilium", "aws-cloud-controller-manager", "aws-ebs-csi-driver");
+      user.capture("complete-cluster");
+    } finally {
+      shop.deleteAndAwaitGone(file);
+    }
   }
 
   private void awaitSettled(int machines) {

@@ -1,5 +1,7 @@
 # A cluster on AWS with the cloud controller and EBS volumes.
 # clusterctl appends the chart that NETWORK_PLUGIN names.
+#define owner ${CLUSTER_NAME}
+#define owner-label cluster.x-k8s.io/cluster-name
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
@@ -9,11 +11,13 @@ metadata:
     cluster.x-k8s.io/cluster-name: "${CLUSTER_NAME}"
     addons.clusterapi.io/network: "${NETWORK_PLUGIN:=cilium}"
 spec:
+  #begin network
   clusterNetwork:
     pods:
       cidrBlocks: ["${POD_CIDR:=192.168.0.0/16}"]
     services:
       cidrBlocks: ["${SERVICE_CIDR:=10.96.0.0/12}"]
+  #end network
   infrastructureRef:
     apiGroup: infrastructure.cluster.x-k8s.io
     kind: AWSCluster
@@ -31,6 +35,7 @@ metadata:
 spec:
   region: "${AWS_REGION}"
   sshKeyName: "${AWS_SSH_KEY_NAME:=}"
+  #begin cluster
   controlPlaneLoadBalancer:
     loadBalancerType: nlb
     healthCheckProtocol: HTTPS
@@ -39,11 +44,12 @@ spec:
       availabilityZoneUsageLimit: 3
     cni:
       cniIngressRules:
-      - {description: Cilium VXLAN, protocol: udp, fromPort: 8472, toPort: 8472}
+      - {description: Cilium VXLAN, protocol: udp, fromPort: ${CILIUM_TUNNEL_PORT:=8472}, toPort: ${CILIUM_TUNNEL_PORT:=8472}}
       - {description: Cilium health, protocol: tcp, fromPort: 4240, toPort: 4240}
       - {description: Cilium ping, protocol: icmp, fromPort: -1, toPort: -1}
       - {description: Calico VXLAN, protocol: udp, fromPort: 4789, toPort: 4789}
       - {description: Calico Typha, protocol: tcp, fromPort: 5473, toPort: 5473}
+  #end cluster
 ---
 apiVersion: controlplane.cluster.x-k8s.io/v1beta2
 kind: KubeadmControlPlane
@@ -60,23 +66,27 @@ spec:
         kind: AWSMachineTemplate
         name: "${CLUSTER_NAME}-control-plane"
   kubeadmConfigSpec:
+    #begin control-plane
     clusterConfiguration:
       controllerManager:
         extraArgs:
         - name: cloud-provider
           value: external
     initConfiguration:
+      #include common/sections.yaml kubeadm-timeouts
       nodeRegistration:
         name: "{{ ds.meta_data.local_hostname }}"
         kubeletExtraArgs:
         - name: cloud-provider
           value: external
     joinConfiguration:
+      #include common/sections.yaml kubeadm-timeouts
       nodeRegistration:
         name: "{{ ds.meta_data.local_hostname }}"
         kubeletExtraArgs:
         - name: cloud-provider
           value: external
+    #end control-plane
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
 kind: AWSMachineTemplate
@@ -86,10 +96,14 @@ metadata:
 spec:
   template:
     spec:
-      instanceType: "${AWS_CONTROL_PLANE_MACHINE_TYPE:=m5.large}"
+      instanceType: "${AWS_CONTROL_PLANE_MACHINE_TYPE:=@{aws.size}}"
       iamInstanceProfile: "${AWS_CONTROL_PLANE_PROFILE:=control-plane.cluster-api-provider-aws.sigs.k8s.io}"
       # The storage controller takes the role from here, and the Pods' network adds up to two hops.
-      instanceMetadataOptions: {httpTokens: required, httpPutResponseHopLimit: 3}
+      instanceMetadataOptions:
+        #begin control-plane-metadata
+        httpTokens: required
+        httpPutResponseHopLimit: 3
+        #end control-plane-metadata
       rootVolume: {size: 40}
       sshKeyName: "${AWS_SSH_KEY_NAME:=}"
 ---
@@ -133,10 +147,12 @@ metadata:
 spec:
   template:
     spec:
-      instanceType: "${AWS_NODE_MACHINE_TYPE:=m5.large}"
+      instanceType: "${AWS_NODE_MACHINE_TYPE:=@{aws.size}}"
       iamInstanceProfile: "${AWS_NODE_PROFILE:=nodes.cluster-api-provider-aws.sigs.k8s.io}"
+      #begin machine
       instanceMetadataOptions: {httpTokens: required, httpPutResponseHopLimit: 1}
       rootVolume: {size: 40}
+      #end machine
       sshKeyName: "${AWS_SSH_KEY_NAME:=}"
 ---
 apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
@@ -147,34 +163,40 @@ metadata:
 spec:
   template:
     spec:
+      #begin worker
       joinConfiguration:
+        #include common/sections.yaml kubeadm-timeouts
         nodeRegistration:
           name: "{{ ds.meta_data.local_hostname }}"
           kubeletExtraArgs:
           - name: cloud-provider
             value: external
+      #end worker
+#include common/sections.yaml optional-health-check
+#begin add-ons
 ---
 apiVersion: addons.cluster.x-k8s.io/v1alpha1
 kind: HelmChartProxy
 metadata:
-  name: "${CLUSTER_NAME}-cloud"
+  name: "@{owner}-cloud"
   namespace: "${NAMESPACE:=default}"
   annotations:
     addons.clusterapi.io/keep-releases: ""
 spec:
   clusterSelector:
     matchLabels:
-      cluster.x-k8s.io/cluster-name: "${CLUSTER_NAME}"
+      @{owner-label}: "@{owner}"
   repoURL: https://kubernetes.github.io/cloud-provider-aws
   chartName: aws-cloud-controller-manager
-  version: 0.0.11
+  version: @{chart.aws-cloud-controller-manager}
   releaseName: aws-cloud-controller-manager
   namespace: kube-system
   options: {wait: true}
   valuesTemplate: |
-    {{- $minor := (semver .ControlPlane.spec.version).Minor | toString }}
+    {{- $minor := (semver .ControlPlane.spec.version).Minor }}
+    {{- $tag := @{by-minor:image.cloud-provider-aws} }}
     image:
-      tag: v1.{{ $minor }}.0
+      tag: {{ $tag }}
     args:
     - --v=2
     - --cloud-provider=aws
@@ -186,17 +208,17 @@ spec:
 apiVersion: addons.cluster.x-k8s.io/v1alpha1
 kind: HelmChartProxy
 metadata:
-  name: "${CLUSTER_NAME}-storage"
+  name: "@{owner}-storage"
   namespace: "${NAMESPACE:=default}"
   annotations:
     addons.clusterapi.io/keep-releases: ""
 spec:
   clusterSelector:
     matchLabels:
-      cluster.x-k8s.io/cluster-name: "${CLUSTER_NAME}"
+      @{owner-label}: "@{owner}"
   repoURL: https://kubernetes-sigs.github.io/aws-ebs-csi-driver
   chartName: aws-ebs-csi-driver
-  version: 2.63.1
+  version: @{chart.aws-ebs-csi-driver}
   releaseName: aws-ebs-csi-driver
   namespace: kube-system
   options: {wait: true}
@@ -215,3 +237,4 @@ spec:
       volumeBindingMode: WaitForFirstConsumer
       allowVolumeExpansion: true
       parameters: {type: gp3, encrypted: "true"}
+#end add-ons

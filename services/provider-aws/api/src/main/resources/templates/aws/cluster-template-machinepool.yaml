@@ -50,12 +50,14 @@ spec:
         name: "${CLUSTER_NAME}-control-plane"
   kubeadmConfigSpec:
     initConfiguration:
+      #include common/sections.yaml kubeadm-timeouts
       nodeRegistration:
         name: "{{ ds.meta_data.local_hostname }}"
         kubeletExtraArgs:
         - name: provider-id
           value: "aws:///{{ v1.availability_zone }}/{{ v1.instance_id }}"
     joinConfiguration:
+      #include common/sections.yaml kubeadm-timeouts
       nodeRegistration:
         name: "{{ ds.meta_data.local_hostname }}"
         kubeletExtraArgs:
@@ -70,7 +72,7 @@ metadata:
 spec:
   template:
     spec:
-      instanceType: "${AWS_CONTROL_PLANE_MACHINE_TYPE:=m5.large}"
+      instanceType: "${AWS_CONTROL_PLANE_MACHINE_TYPE:=@{aws.size}}"
       iamInstanceProfile: "control-plane.cluster-api-provider-aws.sigs.k8s.io"
       sshKeyName: "${AWS_SSH_KEY_NAME:=}"
 ---
@@ -105,7 +107,7 @@ spec:
   minSize: 0
   maxSize: ${WORKER_MACHINE_MAX_COUNT:=100}
   awsLaunchTemplate:
-    instanceType: "${AWS_NODE_MACHINE_TYPE:=m5.large}"
+    instanceType: "${AWS_NODE_MACHINE_TYPE:=@{aws.size}}"
     iamInstanceProfile: "nodes.cluster-api-provider-aws.sigs.k8s.io"
     sshKeyName: "${AWS_SSH_KEY_NAME:=}"
 ---
@@ -116,6 +118,7 @@ metadata:
   namespace: "${NAMESPACE:=default}"
 spec:
   joinConfiguration:
+    #include common/sections.yaml kubeadm-timeouts
     nodeRegistration:
       name: "{{ ds.meta_data.local_hostname }}"
       kubeletExtraArgs:

@@ -13,13 +13,14 @@ spec:
   topology:
     classRef:
       name: aws-kubeadm
+    #begin topology
     version: "${KUBERNETES_VERSION:=v1.35.3}"
     controlPlane:
       replicas: ${CONTROL_PLANE_MACHINE_COUNT:=1}
       variables:
         overrides:
         - name: instanceType
-          value: "${AWS_CONTROL_PLANE_MACHINE_TYPE:=m5.large}"
+          value: "${AWS_CONTROL_PLANE_MACHINE_TYPE:=@{aws.size}}"
     workers:
       machineDeployments:
       - class: worker
@@ -31,7 +32,8 @@ spec:
     - name: sshKeyName
       value: "${AWS_SSH_KEY_NAME:=}"
     - name: instanceType
-      value: "${AWS_NODE_MACHINE_TYPE:=m5.large}"
+      value: "${AWS_NODE_MACHINE_TYPE:=@{aws.size}}"
+    #end topology
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: ClusterClass
@@ -75,6 +77,7 @@ spec:
           triggerIf:
             unhealthyLessThanOrEqualTo: 40%
   variables:
+  #begin variables
   - name: region
     required: true
     schema:
@@ -95,8 +98,10 @@ spec:
       openAPIV3Schema:
         description: Type of the instances.
         type: string
-        default: m5.large
+        default: @{aws.size}
+  #end variables
   patches:
+  #begin patches
   - name: cluster
     definitions:
     - selector:
@@ -131,6 +136,7 @@ spec:
       - op: add
         path: /spec/template/spec/iamInstanceProfile
         value: control-plane.cluster-api-provider-aws.sigs.k8s.io
+  #end patches
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
 kind: AWSClusterTemplate
@@ -165,12 +171,14 @@ spec:
     spec:
       kubeadmConfigSpec:
         initConfiguration:
+          #include common/sections.yaml kubeadm-timeouts
           nodeRegistration:
             name: "{{ ds.meta_data.local_hostname }}"
             kubeletExtraArgs:
             - name: provider-id
               value: "aws:///{{ v1.availability_zone }}/{{ v1.instance_id }}"
         joinConfiguration:
+          #include common/sections.yaml kubeadm-timeouts
           nodeRegistration:
             name: "{{ ds.meta_data.local_hostname }}"
             kubeletExtraArgs:
@@ -185,6 +193,7 @@ spec:
   template:
     spec:
       joinConfiguration:
+        #include common/sections.yaml kubeadm-timeouts
         nodeRegistration:
           name: "{{ ds.meta_data.local_hostname }}"
           kubeletExtraArgs:

@@ -51,12 +51,14 @@ spec:
         name: "${CLUSTER_NAME}-control-plane"
   kubeadmConfigSpec:
     initConfiguration:
+      #include common/sections.yaml kubeadm-timeouts
       nodeRegistration:
         name: "{{ ds.meta_data.local_hostname }}"
         kubeletExtraArgs:
         - name: provider-id
           value: "aws:///{{ v1.availability_zone }}/{{ v1.instance_id }}"
     joinConfiguration:
+      #include common/sections.yaml kubeadm-timeouts
       nodeRegistration:
         name: "{{ ds.meta_data.local_hostname }}"
         kubeletExtraArgs:
@@ -71,7 +73,7 @@ metadata:
 spec:
   template:
     spec:
-      instanceType: "${AWS_CONTROL_PLANE_MACHINE_TYPE:=m5.large}"
+      instanceType: "${AWS_CONTROL_PLANE_MACHINE_TYPE:=@{aws.size}}"
       iamInstanceProfile: "control-plane.cluster-api-provider-aws.sigs.k8s.io"
       sshKeyName: "${AWS_SSH_KEY_NAME:=}"
 ---
@@ -113,7 +115,7 @@ metadata:
 spec:
   template:
     spec:
-      instanceType: "${AWS_NODE_MACHINE_TYPE:=m5.large}"
+      instanceType: "${AWS_NODE_MACHINE_TYPE:=@{aws.size}}"
       iamInstanceProfile: "nodes.cluster-api-provider-aws.sigs.k8s.io"
       sshKeyName: "${AWS_SSH_KEY_NAME:=}"
 ---
@@ -126,6 +128,7 @@ spec:
   template:
     spec:
       joinConfiguration:
+        #include common/sections.yaml kubeadm-timeouts
         nodeRegistration:
           name: "{{ ds.meta_data.local_hostname }}"
           kubeletExtraArgs:

@@ -1,5 +1,8 @@
 # A cluster on Azure with the cloud controller and managed disks.
 # clusterctl appends the chart that NETWORK_PLUGIN names.
+#define owner ${CLUSTER_NAME}
+#define owner-label cluster.x-k8s.io/cluster-name
+#define machine-template ${CLUSTER_NAME}-control-plane
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
@@ -9,12 +12,14 @@ metadata:
     cluster.x-k8s.io/cluster-name: "${CLUSTER_NAME}"
     addons.clusterapi.io/network: "${NETWORK_PLUGIN:=cilium}"
 spec:
+  #begin network
   clusterNetwork:
     pods:
       cidrBlocks: ["${POD_CIDR:=192.168.0.0/16}"]
     services:
       # The virtual network has all of 10.0.0.0/8.
       cidrBlocks: ["${SERVICE_CIDR:=172.20.0.0/16}"]
+  #end network
   infrastructureRef:
     apiGroup: infrastructure.cluster.x-k8s.io
     kind: AzureCluster
@@ -24,6 +29,7 @@ spec:
     kind: KubeadmControlPlane
     name: "${CLUSTER_NAME}-control-plane"
 ---
+#begin secret
 apiVersion: v1
 kind: Secret
 metadata:
@@ -31,6 +37,7 @@ metadata:
   namespace: "${NAMESPACE:=default}"
 stringData:
   clientSecret: "${AZURE_CLIENT_SECRET}"
+#end secret
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
 kind: AzureCluster
@@ -45,6 +52,7 @@ spec:
     kind: AzureClusterIdentity
     name: "${CLUSTER_IDENTITY_NAME:=${CLUSTER_NAME}}"
 ---
+#begin identity
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
 kind: AzureClusterIdentity
 metadata:
@@ -59,6 +67,7 @@ spec:
   clientID: "${AZURE_CLIENT_ID}"
   allowedNamespaces:
     list: ["${NAMESPACE:=default}"]
+#end identity
 ---
 apiVersion: controlplane.cluster.x-k8s.io/v1beta2
 kind: KubeadmControlPlane
@@ -75,31 +84,37 @@ spec:
         kind: AzureMachineTemplate
         name: "${CLUSTER_NAME}-control-plane"
   kubeadmConfigSpec:
-    clusterConfiguration:
-      controllerManager:
-        extraArgs:
-        - name: cloud-provider
-          value: external
     files:
+    #begin files
     - path: /etc/kubernetes/azure.json
       owner: root:root
       permissions: "0644"
       contentFrom:
         secret:
-          name: "${CLUSTER_NAME}-control-plane-azure-json"
+          name: "@{machine-template}-azure-json"
           key: control-plane-azure.json
+    #end files
+    #begin control-plane
+    clusterConfiguration:
+      controllerManager:
+        extraArgs:
+        - name: cloud-provider
+          value: external
     initConfiguration:
+      #include common/sections.yaml kubeadm-timeouts
       nodeRegistration:
         name: "{{ ds.meta_data.local_hostname }}"
         kubeletExtraArgs:
         - name: cloud-provider
           value: external
     joinConfiguration:
+      #include common/sections.yaml kubeadm-timeouts
       nodeRegistration:
         name: "{{ ds.meta_data.local_hostname }}"
         kubeletExtraArgs:
         - name: cloud-provider
           value: external
+    #end control-plane
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
 kind: AzureMachineTemplate
@@ -173,39 +188,44 @@ metadata:
 spec:
   template:
     spec:
+      #begin worker
       joinConfiguration:
+        #include common/sections.yaml kubeadm-timeouts
         nodeRegistration:
           name: "{{ ds.meta_data.local_hostname }}"
           kubeletExtraArgs:
           - name: cloud-provider
             value: external
+      #end worker
+#include common/sections.yaml optional-health-check
+#begin add-ons
 ---
 apiVersion: addons.cluster.x-k8s.io/v1alpha1
 kind: HelmChartProxy
 metadata:
-  name: "${CLUSTER_NAME}-cloud"
+  name: "@{owner}-cloud"
   namespace: "${NAMESPACE:=default}"
   annotations:
     addons.clusterapi.io/keep-releases: ""
 spec:
   clusterSelector:
     matchLabels:
-      cluster.x-k8s.io/cluster-name: "${CLUSTER_NAME}"
+      @{owner-label}: "@{owner}"
   repoURL: https://raw.githubusercontent.com/kubernetes-sigs/cloud-provider-azure/master/helm/repo
   chartName: cloud-provider-azure
-  version: 1.36.0
+  version: @{chart.cloud-provider-azure}
   releaseName: cloud-provider-azure
   namespace: kube-system
   options: {wait: true}
   valuesTemplate: |
-    {{- $minor := (semver .ControlPlane.spec.version).Minor | toString }}
-    {{- $patch := get (dict "32" 17 "33" 12 "34" 9 "35" 4 "36" 0) $minor | default 0 }}
+    {{- $minor := (semver .ControlPlane.spec.version).Minor }}
+    {{- $tag := @{by-minor:image.cloud-provider-azure} }}
     infra:
       clusterName: "{{ .Cluster.metadata.name }}"
     cloudNodeManager:
-      imageTag: v1.{{ $minor }}.{{ $patch }}
+      imageTag: {{ $tag }}
     cloudControllerManager:
-      imageTag: v1.{{ $minor }}.{{ $patch }}
+      imageTag: {{ $tag }}
       clusterCIDR: "{{ join "," .Cluster.spec.clusterNetwork.pods.cidrBlocks }}"
       allocateNodeCidrs: "false"
       configureCloudRoutes: "false"
@@ -219,31 +239,39 @@ spec:
 apiVersion: addons.cluster.x-k8s.io/v1alpha1
 kind: HelmChartProxy
 metadata:
-  name: "${CLUSTER_NAME}-storage"
+  name: "@{owner}-storage"
   namespace: "${NAMESPACE:=default}"
   annotations:
     addons.clusterapi.io/keep-releases: ""
 spec:
   clusterSelector:
     matchLabels:
-      cluster.x-k8s.io/cluster-name: "${CLUSTER_NAME}"
+      @{owner-label}: "@{owner}"
   repoURL: https://raw.githubusercontent.com/kubernetes-sigs/azuredisk-csi-driver/master/charts
   chartName: azuredisk-csi-driver
-  version: 1.34.5
+  version: @{chart.azuredisk-csi-driver}
   releaseName: azuredisk-csi-driver
   namespace: kube-system
   options: {wait: true}
   valuesTemplate: |
     # Only the control plane has azure.json and an identity.
     controller: {runOnControlPlane: true, replicas: 1}
-    linux: {getNodeInfoFromLabels: true}
+    linux:
+      getNodeInfoFromLabels: true
+      # The driver registers the zone once, so it must wait until cloud-node-manager has set the label.
+      nodeAffinity:
+        requiredDuringSchedulingIgnoredDuringExecution:
+          nodeSelectorTerms:
+          - matchExpressions:
+            - {key: topology.kubernetes.io/zone, operator: Exists}
+            - {key: type, operator: NotIn, values: [virtual-kubelet]}
     windows: {enabled: false}
 ---
 # The driver's chart has no class.
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: "${CLUSTER_NAME}-storage-class"
+  name: "@{owner}-storage-class"
   namespace: "${NAMESPACE:=default}"
 data:
   class.yaml: |
@@ -260,11 +288,12 @@ data:
 apiVersion: addons.cluster.x-k8s.io/v1beta2
 kind: ClusterResourceSet
 metadata:
-  name: "${CLUSTER_NAME}-storage-class"
+  name: "@{owner}-storage-class"
   namespace: "${NAMESPACE:=default}"
 spec:
   clusterSelector:
     matchLabels:
-      cluster.x-k8s.io/cluster-name: "${CLUSTER_NAME}"
+      @{owner-label}: "@{owner}"
   resources:
-  - {kind: ConfigMap, name: "${CLUSTER_NAME}-storage-class"}
+  - {kind: ConfigMap, name: "@{owner}-storage-class"}
+#end add-ons

@@ -61,12 +61,14 @@ spec:
         name: "${CLUSTER_NAME}-control-plane"
   kubeadmConfigSpec:
     initConfiguration:
+      #include common/sections.yaml kubeadm-timeouts
       nodeRegistration:
         name: "{{ ds.meta_data.local_hostname }}"
         kubeletExtraArgs:
         - name: provider-id
           value: "azure:///subscriptions/${AZURE_SUBSCRIPTION_ID}/resourceGroups/${AZURE_RESOURCE_GROUP:=${CLUSTER_NAME}}/providers/Microsoft.Compute/virtualMachines/{{ ds.meta_data.local_hostname }}"
     joinConfiguration:
+      #include common/sections.yaml kubeadm-timeouts
       nodeRegistration:
         name: "{{ ds.meta_data.local_hostname }}"
         kubeletExtraArgs:
@@ -130,6 +132,7 @@ metadata:
   namespace: "${NAMESPACE:=default}"
 spec:
   joinConfiguration:
+    #include common/sections.yaml kubeadm-timeouts
     nodeRegistration:
       name: "{{ ds.meta_data.local_hostname }}"
       kubeletExtraArgs:

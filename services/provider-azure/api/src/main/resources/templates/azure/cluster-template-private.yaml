@@ -72,12 +72,14 @@ spec:
     postKubeadmCommands:
     - if test -f /run/kubeadm/kubeadm-join-config.yaml; then echo "127.0.0.1 apiserver.${CLUSTER_NAME}.capz.io" >> /etc/hosts; fi
     initConfiguration:
+      #include common/sections.yaml kubeadm-timeouts
       nodeRegistration:
         name: "{{ ds.meta_data.local_hostname }}"
         kubeletExtraArgs:
         - name: provider-id
           value: "azure:///subscriptions/${AZURE_SUBSCRIPTION_ID}/resourceGroups/${AZURE_RESOURCE_GROUP:=${CLUSTER_NAME}}/providers/Microsoft.Compute/virtualMachines/{{ ds.meta_data.local_hostname }}"
     joinConfiguration:
+      #include common/sections.yaml kubeadm-timeouts
       nodeRegistration:
         name: "{{ ds.meta_data.local_hostname }}"
         kubeletExtraArgs:
@@ -151,6 +153,7 @@ spec:
   template:
     spec:
       joinConfiguration:
+        #include common/sections.yaml kubeadm-timeouts
         nodeRegistration:
           name: "{{ ds.meta_data.local_hostname }}"
           kubeletExtraArgs:

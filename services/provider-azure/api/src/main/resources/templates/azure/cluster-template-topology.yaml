@@ -1,5 +1,6 @@
 # The cluster of cluster-template.yaml, made from a ClusterClass that its namespace shares.
 # The Cluster comes before its class, so that kubectl delete -f removes both.
+#define default-size @{azure.size.released}
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
@@ -13,6 +14,7 @@ spec:
   topology:
     classRef:
       name: azure-kubeadm
+    #begin topology
     version: "${KUBERNETES_VERSION:=v1.35.3}"
     controlPlane:
       replicas: ${CONTROL_PLANE_MACHINE_COUNT:=1}
@@ -38,6 +40,7 @@ spec:
       value: "${AZURE_NODE_MACHINE_TYPE:=Standard_D2s_v3}"
     - name: sshPublicKey
       value: "${AZURE_SSH_PUBLIC_KEY_B64:=}"
+    #end topology
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
 kind: AzureClusterIdentity
@@ -93,6 +96,7 @@ spec:
           triggerIf:
             unhealthyLessThanOrEqualTo: 40%
   variables:
+  #begin variables
   - name: location
     required: true
     schema:
@@ -127,7 +131,7 @@ spec:
       openAPIV3Schema:
         description: Size of the virtual machines.
         type: string
-        default: Standard_D2s_v3
+        default: @{default-size}
   - name: sshPublicKey
     required: true
     schema:
@@ -135,7 +139,9 @@ spec:
         description: Public SSH key in base64; empty for none.
         type: string
         default: ""
+  #end variables
   patches:
+  #begin patches
   - name: cluster
     definitions:
     - selector:
@@ -168,6 +174,7 @@ spec:
       - op: add
         path: /spec/template/spec/sshPublicKey
         valueFrom: {variable: sshPublicKey}
+  #end patches
   - name: providerID
     definitions:
     - selector:
@@ -206,10 +213,12 @@ metadata:
 spec:
   template:
     spec:
+      #begin cluster
       location: patched
       identityRef:
         kind: AzureClusterIdentity
         name: patched
+      #end cluster
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
 kind: AzureMachineTemplate
@@ -218,10 +227,12 @@ metadata:
 spec:
   template:
     spec:
+      #begin machine
       vmSize: patched
       osDisk:
         osType: Linux
         diskSizeGB: 128
+      #end machine
 ---
 apiVersion: controlplane.cluster.x-k8s.io/v1beta2
 kind: KubeadmControlPlaneTemplate
@@ -232,9 +243,11 @@ spec:
     spec:
       kubeadmConfigSpec:
         initConfiguration:
+          #include common/sections.yaml kubeadm-timeouts
           nodeRegistration:
             name: "{{ ds.meta_data.local_hostname }}"
         joinConfiguration:
+          #include common/sections.yaml kubeadm-timeouts
           nodeRegistration:
             name: "{{ ds.meta_data.local_hostname }}"
 ---
@@ -246,5 +259,6 @@ spec:
   template:
     spec:
       joinConfiguration:
+        #include common/sections.yaml kubeadm-timeouts
         nodeRegistration:
           name: "{{ ds.meta_data.local_hostname }}"

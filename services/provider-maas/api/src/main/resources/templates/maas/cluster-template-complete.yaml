@@ -1,5 +1,8 @@
 # A cluster on MAAS, which has no cloud controller and no volumes.
 # clusterctl appends the chart that NETWORK_PLUGIN names.
+#define owner ${CLUSTER_NAME}
+#define owner-label cluster.x-k8s.io/cluster-name
+#default NODE_STARTUP_TIMEOUT_SECONDS 3600
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
@@ -9,11 +12,13 @@ metadata:
     cluster.x-k8s.io/cluster-name: "${CLUSTER_NAME}"
     addons.clusterapi.io/network: "${NETWORK_PLUGIN:=cilium}"
 spec:
+  #begin network
   clusterNetwork:
     pods:
       cidrBlocks: ["${POD_CIDR:=192.168.0.0/16}"]
     services:
       cidrBlocks: ["${SERVICE_CIDR:=10.96.0.0/12}"]
+  #end network
   infrastructureRef:
     apiGroup: infrastructure.cluster.x-k8s.io
     kind: MaasCluster
@@ -46,14 +51,18 @@ spec:
         kind: MaasMachineTemplate
         name: "${CLUSTER_NAME}-control-plane"
   kubeadmConfigSpec:
+    #begin control-plane
     preKubeadmCommands:
     - swapoff -a
     initConfiguration:
+      #include common/sections.yaml kubeadm-timeouts
       nodeRegistration:
         name: "{{ v1.local_hostname }}"
     joinConfiguration:
+      #include common/sections.yaml kubeadm-timeouts
       nodeRegistration:
         name: "{{ v1.local_hostname }}"
+    #end control-plane
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
 kind: MaasMachineTemplate
@@ -123,8 +132,12 @@ metadata:
 spec:
   template:
     spec:
+      #begin worker
       preKubeadmCommands:
       - swapoff -a
       joinConfiguration:
+        #include common/sections.yaml kubeadm-timeouts
         nodeRegistration:
           name: "{{ v1.local_hostname }}"
+      #end worker
+#include common/sections.yaml optional-health-check

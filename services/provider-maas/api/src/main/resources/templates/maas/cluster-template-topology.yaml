@@ -13,6 +13,7 @@ spec:
   topology:
     classRef:
       name: maas-kubeadm
+    #begin topology
     version: "${KUBERNETES_VERSION:=v1.35.3}"
     controlPlane:
       replicas: ${CONTROL_PLANE_MACHINE_COUNT:=1}
@@ -46,6 +47,7 @@ spec:
       value: "${WORKER_MACHINE_RESOURCEPOOL:=default}"
     - name: tags
       value: ["${WORKER_MACHINE_TAG:=worker}"]
+    #end topology
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: ClusterClass
@@ -89,6 +91,7 @@ spec:
           triggerIf:
             unhealthyLessThanOrEqualTo: 40%
   variables:
+  #begin variables
   - name: dnsDomain
     required: true
     schema:
@@ -134,7 +137,9 @@ spec:
         type: array
         items: {type: string}
         default: []
+  #end variables
   patches:
+  #begin patches
   - name: cluster
     definitions:
     - selector:
@@ -170,6 +175,7 @@ spec:
       - op: add
         path: /spec/template/spec/tags
         valueFrom: {variable: tags}
+  #end patches
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
 kind: MaasClusterTemplate
@@ -178,7 +184,9 @@ metadata:
 spec:
   template:
     spec:
+      #begin cluster
       dnsDomain: patched
+      #end cluster
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
 kind: MaasMachineTemplate
@@ -187,9 +195,11 @@ metadata:
 spec:
   template:
     spec:
+      #begin machine
       image: patched
       minCPU: 4
       minMemory: 8192
+      #end machine
 ---
 apiVersion: controlplane.cluster.x-k8s.io/v1beta2
 kind: KubeadmControlPlaneTemplate
@@ -202,9 +212,11 @@ spec:
         preKubeadmCommands:
         - swapoff -a
         initConfiguration:
+          #include common/sections.yaml kubeadm-timeouts
           nodeRegistration:
             name: "{{ v1.local_hostname }}"
         joinConfiguration:
+          #include common/sections.yaml kubeadm-timeouts
           nodeRegistration:
             name: "{{ v1.local_hostname }}"
 ---
@@ -218,5 +230,6 @@ spec:
       preKubeadmCommands:
       - swapoff -a
       joinConfiguration:
+        #include common/sections.yaml kubeadm-timeouts
         nodeRegistration:
           name: "{{ v1.local_hostname }}"

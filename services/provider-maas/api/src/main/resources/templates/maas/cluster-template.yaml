@@ -46,9 +46,11 @@ spec:
     preKubeadmCommands:
     - swapoff -a
     initConfiguration:
+      #include common/sections.yaml kubeadm-timeouts
       nodeRegistration:
         name: "{{ v1.local_hostname }}"
     joinConfiguration:
+      #include common/sections.yaml kubeadm-timeouts
       nodeRegistration:
         name: "{{ v1.local_hostname }}"
 ---
@@ -121,5 +123,6 @@ spec:
       preKubeadmCommands:
       - swapoff -a
       joinConfiguration:
+        #include common/sections.yaml kubeadm-timeouts
         nodeRegistration:
           name: "{{ v1.local_hostname }}"

@@ -1,5 +1,7 @@
 # A cluster on vSphere with kube-vip, the cloud controller and volumes.
 # clusterctl appends the chart that NETWORK_PLUGIN names.
+#define owner ${CLUSTER_NAME}
+#define owner-label cluster.x-k8s.io/cluster-name
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
@@ -9,11 +11,13 @@ metadata:
     cluster.x-k8s.io/cluster-name: "${CLUSTER_NAME}"
     addons.clusterapi.io/network: "${NETWORK_PLUGIN:=cilium}"
 spec:
+  #begin network
   clusterNetwork:
     pods:
       cidrBlocks: ["${POD_CIDR:=192.168.0.0/16}"]
     services:
       cidrBlocks: ["${SERVICE_CIDR:=10.96.0.0/12}"]
+  #end network
   infrastructureRef:
     apiGroup: infrastructure.cluster.x-k8s.io
     kind: VSphereCluster
@@ -23,6 +27,7 @@ spec:
     kind: KubeadmControlPlane
     name: "${CLUSTER_NAME}-control-plane"
 ---
+#begin credentials
 apiVersion: v1
 kind: Secret
 metadata:
@@ -31,6 +36,7 @@ metadata:
 stringData:
   username: "${VSPHERE_USERNAME}"
   password: "${VSPHERE_PASSWORD}"
+#end credentials
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
 kind: VSphereCluster
@@ -62,11 +68,6 @@ spec:
         kind: VSphereMachineTemplate
         name: "${CLUSTER_NAME}-control-plane"
   kubeadmConfigSpec:
-    clusterConfiguration:
-      controllerManager:
-        extraArgs:
-        - name: cloud-provider
-          value: external
     files:
     - path: /etc/kubernetes/manifests/kube-vip.yaml
       owner: root:root
@@ -81,7 +82,7 @@ spec:
           - {ip: 127.0.0.1, hostnames: [kubernetes]}
           containers:
           - name: kube-vip
-            image: "ghcr.io/kube-vip/kube-vip:${KUBE_VIP_VERSION:=v0.9.2}"
+            image: "ghcr.io/kube-vip/kube-vip:${KUBE_VIP_VERSION:=@{image.kube-vip}}"
             args: [manager]
             env:
             - {name: address, value: "${CONTROL_PLANE_ENDPOINT_IP}"}
@@ -91,6 +92,7 @@ spec:
             - {name: cp_enable, value: "true"}
             - {name: cp_namespace, value: kube-system}
             - {name: vip_leaderelection, value: "true"}
+            #include vsphere/sections.yaml kube-vip-lease
             securityContext:
               capabilities: {add: [NET_ADMIN, NET_RAW]}
             volumeMounts:
@@ -99,18 +101,39 @@ spec:
           - name: kubeconfig
             hostPath:
               path: /etc/kubernetes/admin.conf
+    #include vsphere/sections.yaml optional-user
+    #begin control-plane
+    clusterConfiguration:
+      controllerManager:
+        extraArgs:
+        - name: cloud-provider
+          value: external
     preKubeadmCommands:
     - hostnamectl set-hostname "{{ local_hostname }}"
     # From v1.29 on admin.conf may do nothing before the first machine has finished, which waits for kube-vip.
     - >-
       if [ -f /run/kubeadm/kubeadm.yaml ]; then sed -i 's#path: /etc/kubernetes/admin.conf#path: /etc/kubernetes/super-admin.conf#' /etc/kubernetes/manifests/kube-vip.yaml; fi
+    #end control-plane
     initConfiguration:
+      #if BIND_ENDPOINT_PORT
+      localAPIEndpoint:
+        bindPort: ${CONTROL_PLANE_ENDPOINT_PORT:=6443}
+      #endif
+      #begin node
+      #include common/sections.yaml kubeadm-timeouts
       nodeRegistration:
         name: "{{ local_hostname }}"
         kubeletExtraArgs:
         - name: cloud-provider
           value: external
+      #end node
     joinConfiguration:
+      #if BIND_ENDPOINT_PORT
+      controlPlane:
+        localAPIEndpoint:
+          bindPort: ${CONTROL_PLANE_ENDPOINT_PORT:=6443}
+      #endif
+      #include common/sections.yaml kubeadm-timeouts
       nodeRegistration:
         name: "{{ local_hostname }}"
         kubeletExtraArgs:
@@ -199,19 +222,25 @@ metadata:
 spec:
   template:
     spec:
+      #include vsphere/sections.yaml optional-user
+      #begin worker
       preKubeadmCommands:
       - hostnamectl set-hostname "{{ local_hostname }}"
       joinConfiguration:
+        #include common/sections.yaml kubeadm-timeouts
         nodeRegistration:
           name: "{{ local_hostname }}"
           kubeletExtraArgs:
           - name: cloud-provider
             value: external
+      #end worker
+#include common/sections.yaml optional-health-check
+#begin add-ons
 ---
 apiVersion: v1
 kind: Secret
 metadata:
-  name: "${CLUSTER_NAME}-addons"
+  name: "@{owner}-addons"
   namespace: "${NAMESPACE:=default}"
 stringData:
   cloud.yaml: |
@@ -232,33 +261,33 @@ stringData:
 apiVersion: addons.cluster.x-k8s.io/v1alpha1
 kind: HelmChartProxy
 metadata:
-  name: "${CLUSTER_NAME}-cloud"
+  name: "@{owner}-cloud"
   namespace: "${NAMESPACE:=default}"
   annotations:
     addons.clusterapi.io/keep-releases: ""
 spec:
   clusterSelector:
     matchLabels:
-      cluster.x-k8s.io/cluster-name: "${CLUSTER_NAME}"
+      @{owner-label}: "@{owner}"
   repoURL: https://kubernetes.github.io/cloud-provider-vsphere
   chartName: vsphere-cpi
-  version: 1.36.0
+  version: @{chart.vsphere-cpi}
   releaseName: vsphere-cpi
   namespace: kube-system
   options: {wait: true}
   valuesFrom:
-  - {secretName: "${CLUSTER_NAME}-addons", key: cloud.yaml}
+  - {secretName: "@{owner}-addons", key: cloud.yaml}
   valuesTemplate: |
-    {{- $minor := (semver .ControlPlane.spec.version).Minor | toString }}
-    {{- $patch := get (dict "32" 2 "35" 1) $minor | default 0 }}
+    {{- $minor := (semver .ControlPlane.spec.version).Minor }}
+    {{- $tag := @{by-minor:image.cloud-provider-vsphere} }}
     daemonset:
-      tag: v1.{{ $minor }}.{{ $patch }}
+      tag: {{ $tag }}
       tolerations: [{operator: Exists}]
     config:
       enabled: true
       vcenter: "${VSPHERE_SERVER}"
       datacenter: "${VSPHERE_DATACENTER}"
-      thumbprint: "{{ .InfraCluster.spec.thumbprint | default "" }}"
+      thumbprint: "{{ .InfraCluster.spec.thumbprint | default "" | upper }}"
       # Without thumbprint and file, the chart would accept any certificate.
       caFile: /etc/ssl/certs/ca-certificates.crt
       # The chart's defaults would need tags on each host.
@@ -268,22 +297,22 @@ spec:
 apiVersion: addons.cluster.x-k8s.io/v1alpha1
 kind: HelmChartProxy
 metadata:
-  name: "${CLUSTER_NAME}-storage"
+  name: "@{owner}-storage"
   namespace: "${NAMESPACE:=default}"
   annotations:
     addons.clusterapi.io/keep-releases: ""
 spec:
   clusterSelector:
     matchLabels:
-      cluster.x-k8s.io/cluster-name: "${CLUSTER_NAME}"
+      @{owner-label}: "@{owner}"
   repoURL: https://vsphere-tmm.github.io/helm-charts
   chartName: vsphere-csi
-  version: 3.8.1
+  version: @{chart.vsphere-csi}
   releaseName: vsphere-csi
   namespace: vmware-system-csi
   options: {wait: true}
   valuesFrom:
-  - {secretName: "${CLUSTER_NAME}-addons", key: storage.yaml}
+  - {secretName: "@{owner}-addons", key: storage.yaml}
   valuesTemplate: |
     controller: {replicaCount: 1}
     global:
@@ -292,9 +321,10 @@ spec:
           cluster-id: "{{ printf "%s.%s" .Cluster.metadata.name .Cluster.metadata.namespace | trunc 64 }}"
           insecure-flag: false
           {{- with .InfraCluster.spec.thumbprint }}
-          thumbprint: "{{ . }}"
+          thumbprint: "{{ upper . }}"
           {{- end }}
         vcenter:
           "${VSPHERE_SERVER}":
             datacenters: ["${VSPHERE_DATACENTER}"]
         storageclass: {enabled: true, name: standard, default: true, expansion: true}
+#end add-ons

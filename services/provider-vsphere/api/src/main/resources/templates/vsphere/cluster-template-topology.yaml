@@ -13,6 +13,7 @@ spec:
   topology:
     classRef:
       name: vsphere-kubeadm
+    #begin topology
     version: "${KUBERNETES_VERSION:=v1.35.3}"
     controlPlane:
       replicas: ${CONTROL_PLANE_MACHINE_COUNT:=1}
@@ -35,7 +36,7 @@ spec:
     - name: vipInterface
       value: "${VIP_NETWORK_INTERFACE:=}"
     - name: kubeVipVersion
-      value: "${KUBE_VIP_VERSION:=v0.9.2}"
+      value: "${KUBE_VIP_VERSION:=@{image.kube-vip}}"
     - name: template
       value: "${VSPHERE_TEMPLATE}"
     - name: datacenter
@@ -48,6 +49,11 @@ spec:
       value: "${VSPHERE_RESOURCE_POOL}"
     - name: network
       value: "${VSPHERE_NETWORK}"
+    #if VSPHERE_SSH_PUBLIC_KEY
+    - name: sshPublicKey
+      value: "${VSPHERE_SSH_PUBLIC_KEY:=}"
+    #endif
+    #end topology
 ---
 apiVersion: v1
 kind: Secret
@@ -107,6 +113,14 @@ spec:
         description: Address of vCenter.
         type: string
         minLength: 1
+  - name: datacenter
+    required: true
+    schema:
+      openAPIV3Schema:
+        description: Datacenter of the machines.
+        type: string
+        minLength: 1
+  #begin variables
   - name: thumbprint
     required: true
     schema:
@@ -149,19 +163,12 @@ spec:
       openAPIV3Schema:
         description: Version of kube-vip.
         type: string
-        default: v0.9.2
+        default: @{image.kube-vip}
   - name: template
     required: true
     schema:
       openAPIV3Schema:
         description: Template of the machines. A version in its name, such as v1.35.3, follows upgrades.
-        type: string
-        minLength: 1
-  - name: datacenter
-    required: true
-    schema:
-      openAPIV3Schema:
-        description: Datacenter of the machines.
         type: string
         minLength: 1
   - name: datastore
@@ -208,7 +215,15 @@ spec:
         type: integer
         minimum: 1
         default: 8192
+  - name: sshPublicKey
+    required: false
+    schema:
+      openAPIV3Schema:
+        description: Public SSH key of the user capv.
+        type: string
+  #end variables
   patches:
+  #begin patches
   - name: cluster
     definitions:
     - selector:
@@ -271,6 +286,52 @@ spec:
           template: |
             - networkName: {{ quote .network }}
               dhcp4: true
+  - name: sshUser
+    enabledIf: "{{ if .sshPublicKey }}true{{ end }}"
+    definitions:
+    - selector:
+        apiVersion: controlplane.cluster.x-k8s.io/v1beta2
+        kind: KubeadmControlPlaneTemplate
+        matchResources: {controlPlane: true}
+      jsonPatches:
+      - op: add
+        path: /spec/template/spec/kubeadmConfigSpec/users
+        valueFrom:
+          template: |
+            #include vsphere/sections.yaml user
+              sshAuthorizedKeys: [{{ quote .sshPublicKey }}]
+    - selector:
+        apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
+        kind: KubeadmConfigTemplate
+        matchResources: {machineDeploymentClass: {names: ["*"]}}
+      jsonPatches:
+      - op: add
+        path: /spec/template/spec/users
+        valueFrom:
+          template: |
+            #include vsphere/sections.yaml user
+              sshAuthorizedKeys: [{{ quote .sshPublicKey }}]
+  #if BIND_ENDPOINT_PORT
+  # kube-vip calls the local API server on the port of the endpoint.
+  - name: bindPort
+    definitions:
+    - selector:
+        apiVersion: controlplane.cluster.x-k8s.io/v1beta2
+        kind: KubeadmControlPlaneTemplate
+        matchResources: {controlPlane: true}
+      jsonPatches:
+      - op: add
+        path: /spec/template/spec/kubeadmConfigSpec/initConfiguration/localAPIEndpoint
+        valueFrom:
+          template: |
+            bindPort: {{ .endpointPort }}
+      - op: add
+        path: /spec/template/spec/kubeadmConfigSpec/joinConfiguration/controlPlane
+        valueFrom:
+          template: |
+            localAPIEndpoint:
+              bindPort: {{ .endpointPort }}
+  #endif
   - name: kubeVip
     definitions:
     - selector:
@@ -305,6 +366,7 @@ spec:
                     - {name: cp_enable, value: "true"}
                     - {name: cp_namespace, value: kube-system}
                     - {name: vip_leaderelection, value: "true"}
+                    #include vsphere/sections.yaml kube-vip-lease
                     securityContext:
                       capabilities: {add: [NET_ADMIN, NET_RAW]}
                     volumeMounts:
@@ -313,6 +375,7 @@ spec:
                   - name: kubeconfig
                     hostPath:
                       path: /etc/kubernetes/admin.conf
+  #end patches
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
 kind: VSphereClusterTemplate
@@ -321,7 +384,9 @@ metadata:
 spec:
   template:
     spec:
+      #begin cluster
       server: patched
+      #end cluster
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
 kind: VSphereMachineTemplate
@@ -330,12 +395,14 @@ metadata:
 spec:
   template:
     spec:
+      #begin machine
       template: patched
       powerOffMode: trySoft
       network:
         devices:
         - networkName: patched
           dhcp4: true
+      #end machine
 ---
 apiVersion: controlplane.cluster.x-k8s.io/v1beta2
 kind: KubeadmControlPlaneTemplate
@@ -351,12 +418,14 @@ spec:
         - >-
           if [ -f /run/kubeadm/kubeadm.yaml ]; then sed -i 's#path: /etc/kubernetes/admin.conf#path: /etc/kubernetes/super-admin.conf#' /etc/kubernetes/manifests/kube-vip.yaml; fi
         initConfiguration:
+          #include common/sections.yaml kubeadm-timeouts
           nodeRegistration:
             name: "{{ local_hostname }}"
             kubeletExtraArgs:
             - name: provider-id
               value: "vsphere://{{ ds.meta_data.bios_uuid }}"
         joinConfiguration:
+          #include common/sections.yaml kubeadm-timeouts
           nodeRegistration:
             name: "{{ local_hostname }}"
             kubeletExtraArgs:
@@ -373,6 +442,7 @@ spec:
       preKubeadmCommands:
       - hostnamectl set-hostname "{{ local_hostname }}"
       joinConfiguration:
+        #include common/sections.yaml kubeadm-timeouts
         nodeRegistration:
           name: "{{ local_hostname }}"
           kubeletExtraArgs:

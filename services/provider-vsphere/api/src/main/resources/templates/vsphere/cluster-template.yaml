@@ -73,7 +73,7 @@ spec:
           - {ip: 127.0.0.1, hostnames: [kubernetes]}
           containers:
           - name: kube-vip
-            image: "ghcr.io/kube-vip/kube-vip:${KUBE_VIP_VERSION:=v0.9.2}"
+            image: "ghcr.io/kube-vip/kube-vip:${KUBE_VIP_VERSION:=@{image.kube-vip}}"
             args: [manager]
             env:
             - {name: address, value: "${CONTROL_PLANE_ENDPOINT_IP}"}
@@ -83,6 +83,7 @@ spec:
             - {name: cp_enable, value: "true"}
             - {name: cp_namespace, value: kube-system}
             - {name: vip_leaderelection, value: "true"}
+            #include vsphere/sections.yaml kube-vip-lease
             securityContext:
               capabilities: {add: [NET_ADMIN, NET_RAW]}
             volumeMounts:
@@ -91,18 +92,30 @@ spec:
           - name: kubeconfig
             hostPath:
               path: /etc/kubernetes/admin.conf
+    #include vsphere/sections.yaml optional-user
     preKubeadmCommands:
     - hostnamectl set-hostname "{{ local_hostname }}"
     # From v1.29 on admin.conf may do nothing before the first machine has finished, which waits for kube-vip.
     - >-
       if [ -f /run/kubeadm/kubeadm.yaml ]; then sed -i 's#path: /etc/kubernetes/admin.conf#path: /etc/kubernetes/super-admin.conf#' /etc/kubernetes/manifests/kube-vip.yaml; fi
     initConfiguration:
+      #if BIND_ENDPOINT_PORT
+      localAPIEndpoint:
+        bindPort: ${CONTROL_PLANE_ENDPOINT_PORT:=6443}
+      #endif
+      #include common/sections.yaml kubeadm-timeouts
       nodeRegistration:
         name: "{{ local_hostname }}"
         kubeletExtraArgs:
         - name: provider-id
           value: "vsphere://{{ ds.meta_data.bios_uuid }}"
     joinConfiguration:
+      #if BIND_ENDPOINT_PORT
+      controlPlane:
+        localAPIEndpoint:
+          bindPort: ${CONTROL_PLANE_ENDPOINT_PORT:=6443}
+      #endif
+      #include common/sections.yaml kubeadm-timeouts
       nodeRegistration:
         name: "{{ local_hostname }}"
         kubeletExtraArgs:
@@ -189,9 +202,11 @@ metadata:
 spec:
   template:
     spec:
+      #include vsphere/sections.yaml optional-user
       preKubeadmCommands:
       - hostnamectl set-hostname "{{ local_hostname }}"
       joinConfiguration:
+        #include common/sections.yaml kubeadm-timeouts
         nodeRegistration:
           name: "{{ local_hostname }}"
           kubeletExtraArgs:

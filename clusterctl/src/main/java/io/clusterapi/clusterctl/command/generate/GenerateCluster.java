@@ -11,6 +11,7 @@ import io.clusterapi.clusterctl.generate.BuiltInTemplates;
 import io.clusterapi.clusterctl.generate.ClusterManifest;
 import io.clusterapi.clusterctl.generate.ClusterRequest;
 import io.clusterapi.clusterctl.generate.CompleteFlavor;
+import io.clusterapi.clusterctl.generate.ManifestWarnings;
 import io.clusterapi.clusterctl.generate.YamlText;
 import io.clusterapi.clusterctl.template.EnvFile;
 import io.clusterapi.clusterctl.template.Variable;
@@ -61,7 +62,7 @@ final class GenerateCluster implements Runnable {
       paramLabel = "NAME",
       defaultValue = "",
       description =
-          "complete for a cluster with network, cloud controller and storage; topology for a cluster of a ClusterClass; on AWS and Azure, machinepool for workers in a pool. A provider's guide names its further flavors. Default: a plain cluster.")
+          "complete for a cluster with network, cloud controller and storage; topology for a cluster of a ClusterClass; complete-topology for both; on AWS and Azure, machinepool for workers in a pool. A provider's guide names its further flavors. Default: a plain cluster.")
   private String flavor;
 
   @Option(
@@ -147,9 +148,11 @@ final class GenerateCluster implements Runnable {
     } else {
       OutputFile.write("--write-to", terminal.workingDirectory(), writeTo, manifest);
     }
+    ManifestWarnings.list(objects)
+        .forEach(warning -> terminal.err().println("# Warning: " + warning));
     if (from == null) {
       List<String> gaps = new ArrayList<>(BuiltInTemplates.readGaps(infrastructure, flavor));
-      if (flavor.equals(CompleteFlavor.NAME)) {
+      if (CompleteFlavor.hasAddons(flavor)) {
         gaps.addAll(CompleteFlavor.listNeeds(template, values));
       }
       // As comments, they do no harm to a script that merges both streams into one manifest.
@@ -167,9 +170,8 @@ final class GenerateCluster implements Runnable {
                 "The ClusterClass "
                     + object.at("/metadata/name").asText()
                     + " exists, so the manifest leaves it out.");
-        return objects.stream()
-            .filter(one -> !one.path("kind").asText().matches("ClusterClass|.*Template"))
-            .toList();
+        // In a built-in template, the class is followed by its templates and add-ons.
+        return objects.subList(0, objects.indexOf(object));
       }
     }
     return objects;

@@ -60,6 +60,13 @@ class GenerateClusterTest extends CommandTest {
   }
 
   @Test
+  void anUnknownKubernetesVersionGetsOneWarning() {
+    assertThat(run("generate", "cluster", "demo", "-i=docker", "--kubernetes-version=1.38.0"))
+        .isZero();
+    assertThat(err.toString()).startsWith("# Warning: ").containsOnlyOnce("v1.38.0 is newer");
+  }
+
+  @Test
   void generatesFromAFileFromStandardInputAndIntoAFile() throws IOException {
     Files.writeString(
         folder.resolve("t.yaml"),

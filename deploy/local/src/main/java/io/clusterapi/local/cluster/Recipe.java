@@ -86,7 +86,11 @@ public record Recipe(
 
   /** The complete flavor, with the label by which simulated Nodes wait for their add-ons. */
   public Bundle strictBundle(List<Map<String, String>> chosen) {
-    Bundle bundle = bundle(CompleteFlavor.NAME, chosen);
+    return strictBundle(CompleteFlavor.NAME, chosen);
+  }
+
+  public Bundle strictBundle(String flavor, List<Map<String, String>> chosen) {
+    Bundle bundle = bundle(flavor, chosen);
     bundle.objects().stream()
         .flatMap(object -> object.findValues("nodeRegistration").stream())
         .forEach(

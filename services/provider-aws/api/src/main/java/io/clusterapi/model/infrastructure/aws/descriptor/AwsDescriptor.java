@@ -167,7 +167,7 @@ public final class AwsDescriptor
 
   @Override
   public List<String> flavors() {
-    return List.of("", "topology", "machinepool", "complete");
+    return List.of("", "topology", "machinepool", "complete", "complete-topology");
   }
 
   @Override

@@ -137,7 +137,15 @@ public final class AzureDescriptor
 
   @Override
   public List<String> flavors() {
-    return List.of("", "topology", "machinepool", "private", "complete", "aks", "aks-topology");
+    return List.of(
+        "",
+        "topology",
+        "machinepool",
+        "private",
+        "complete",
+        "aks",
+        "aks-topology",
+        "complete-topology");
   }
 
   @Override

@@ -59,7 +59,7 @@ public final class MaasDescriptor
 
   @Override
   public List<String> flavors() {
-    return List.of("", "topology", "complete");
+    return List.of("", "topology", "complete", "complete-topology");
   }
 
   @Override

@@ -96,7 +96,7 @@ public final class VSphereDescriptor
   /** They contain one address for the API server, so a second cluster needs another. */
   @Override
   public List<String> flavors() {
-    return List.of("", "topology", "complete");
+    return List.of("", "topology", "complete", "complete-topology");
   }
 
   @Override

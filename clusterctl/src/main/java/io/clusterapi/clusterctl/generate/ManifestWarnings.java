@@ -1,0 +1,35 @@
+package io.clusterapi.clusterctl.generate;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.pinned.PinnedFacts;
+import io.clusterapi.model.pinned.VersionWarnings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Compares a generated manifest with the pinned facts. */
+public final class ManifestWarnings {
+  private ManifestWarnings() {}
+
+  public static List<String> list(List<ObjectNode> objects) {
+    List<String> warnings = new ArrayList<>();
+    objects.stream()
+        .flatMap(object -> VersionWarnings.forObject(object, Optional.empty()).stream())
+        .findFirst()
+        .ifPresent(warnings::add);
+    String restricted = PinnedFacts.value("azure.size.released");
+    if (objects.stream()
+        .anyMatch(
+            object ->
+                object.findValuesAsText("vmSize").contains(restricted)
+                    || object
+                        .at("/spec/topology")
+                        .findValuesAsText("value")
+                        .contains(restricted))) {
+      warnings.add(
+          "new Azure subscriptions cannot use %s; for a new cluster, set AZURE_CONTROL_PLANE_MACHINE_TYPE and AZURE_NODE_MACHINE_TYPE to %s"
+              .formatted(restricted, PinnedFacts.value("azure.size")));
+    }
+    return warnings;
+  }
+}

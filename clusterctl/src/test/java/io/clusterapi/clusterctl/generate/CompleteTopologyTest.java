@@ -1,0 +1,187 @@
+package io.clusterapi.clusterctl.generate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.template.Template;
+import io.clusterapi.clusterctl.template.Variable;
+import io.clusterapi.model.Groups;
+import io.clusterapi.model.Kind;
+import io.clusterapi.model.Kinds;
+import io.clusterapi.model.ProviderCatalog;
+import io.clusterapi.model.admission.gate.Admission;
+import io.clusterapi.model.manifest.Limits;
+import io.clusterapi.model.manifest.Manifests;
+import io.clusterapi.model.schema.FieldValidation;
+import io.clusterapi.topology.proposal.PlannedCluster;
+import io.clusterapi.topology.proposal.Proposal;
+import io.clusterapi.topology.proposal.StoredObjects;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The flavor complete-topology, and the variables that give other flavors its defaults. */
+class CompleteTopologyTest {
+  private static final Map<String, String> RECOMMENDED =
+      Map.of(
+          "KUBEADM_API_TIMEOUT_SECONDS",
+          "300",
+          "WORKER_HEALTH_CHECK",
+          "true",
+          "KUBE_VIP_LONG_LEASE",
+          "true",
+          "BIND_ENDPOINT_PORT",
+          "true");
+
+  private record NothingStored() implements StoredObjects {
+    @Override
+    public Optional<ObjectNode> find(Kind kind, String namespace, String name) {
+      return Optional.empty();
+    }
+
+    @Override
+    public List<ObjectNode> list(Kind kind, String namespace, String selector) {
+      return List.of();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"aws", "azure", "vsphere", "maas"})
+  void theClassCreatesTheMachinesOfTheCompleteFlavor(String cloud) {
+    Map<String, String> values = new HashMap<>(RECOMMENDED);
+    values.put("KUBERNETES_VERSION", "v1.35.7");
+    List<ObjectNode> plain = generate(cloud, CompleteFlavor.NAME, values);
+    List<ObjectNode> planned =
+        plan(generate(cloud, CompleteFlavor.TOPOLOGY, Map.of())).plan().apply();
+
+    Map.of(
+            ".+MachineTemplate|KubeadmConfigTemplate",
+            "/spec/template/spec",
+            "KubeadmControlPlane",
+            "/spec/kubeadmConfigSpec",
+            "MachineHealthCheck",
+            "/spec/checks",
+            "AWSCluster",
+            "/spec/network")
+        .forEach(
+            (kinds, path) ->
+                assertThat(select(planned, kinds, path))
+                    .hasSameElementsAs(select(plain, kinds, path)));
+    assertThat(select(planned, "MachineHealthCheck", "/spec")).hasSize(2);
+    assertThat(
+            select(planned, "KubeadmControlPlane", "/spec/rollout/before/certificatesExpiryDays"))
+        .extracting(JsonNode::asInt)
+        .containsExactly(30);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "topology", "complete", "complete-topology"})
+  void eachVSphereFlavorTakesAKeyAPortAndTheTimeouts(String flavor) {
+    Map<String, String> values = new HashMap<>(RECOMMENDED);
+    values.put("CONTROL_PLANE_ENDPOINT_PORT", "8443");
+    values.put("VSPHERE_SSH_PUBLIC_KEY", "ssh-ed25519 AAAA me@example.org");
+    List<ObjectNode> file = generate("vsphere", flavor, values);
+    List<ObjectNode> objects = flavor.endsWith("topology") ? plan(file).plan().apply() : file;
+
+    assertThat(findValues(objects, "bindPort")).containsExactly("8443", "8443");
+    assertThat(findValues(objects, "kubernetesAPICallSeconds"))
+        .containsExactly("300", "300", "300");
+    assertThat(findValues(objects, "sshAuthorizedKeys"))
+        .hasSize(2)
+        .containsOnly("[\"ssh-ed25519 AAAA me@example.org\"]");
+    assertThat(objects.toString()).contains("vip_renewdeadline");
+    assertThat(file.toString().contains("tunnelPort: 8223"))
+        .isEqualTo(flavor.equals(CompleteFlavor.TOPOLOGY));
+  }
+
+  @Test
+  void optionalVariablesAreListedAndOffByDefault() {
+    assertThat(Template.parse(BuiltInTemplates.read("vsphere", CompleteFlavor.NAME)).variables())
+        .filteredOn(variable -> !variable.required())
+        .extracting(Variable::name)
+        .containsAll(RECOMMENDED.keySet());
+    assertThat(
+            generate(
+                    "vsphere",
+                    CompleteFlavor.NAME,
+                    Map.of("WORKER_HEALTH_CHECK", "false", "CONTROL_PLANE_ENDPOINT_PORT", "8443"))
+                .toString())
+        .doesNotContain("MachineHealthCheck", "bindPort", "timeouts", "vip_renewdeadline", "users");
+  }
+
+  @Test
+  void aClusterInheritsOnlyTheAddOnLabelsThatItLacks() {
+    List<ObjectNode> file = generate("aws", CompleteFlavor.TOPOLOGY, Map.of());
+    file.get(0).withObject("/metadata").putObject("labels").put(Groups.NETWORK_LABEL, "none");
+    file.get(1).withObject("/metadata/labels").put("team", "platform");
+
+    assertThat(plan(file).cluster().getMetadata().getLabels())
+        .containsEntry(Groups.ADDON_CLASS_LABEL, "aws-complete-cilium")
+        .containsEntry(Groups.NETWORK_LABEL, "none")
+        .doesNotContainKey("team");
+  }
+
+  @Test
+  void aClusterWhoseAddOnsCouldNotWorkIsStopped() {
+    List<ObjectNode> file = generate("vsphere", CompleteFlavor.TOPOLOGY, Map.of());
+    file.get(0).withObject("/spec").remove("clusterNetwork");
+    assertThatThrownBy(() -> plan(file)).hasMessageContaining("set spec.clusterNetwork.pods");
+
+    file.set(
+        0,
+        generate("vsphere", CompleteFlavor.TOPOLOGY, Map.of("VSPHERE_SERVER", "other.example.org"))
+            .get(0));
+    assertThatThrownBy(() -> plan(file)).hasMessageContaining("variables[server]");
+  }
+
+  static List<ObjectNode> generate(String cloud, String flavor, Map<String, String> chosen) {
+    Map<String, String> defaults =
+        ProviderCatalog.named(cloud).orElseThrow().templateDefaults("v1.35.7");
+    Function<String, Optional<String>> values =
+        name -> Optional.ofNullable(chosen.getOrDefault(name, defaults.get(name)));
+    return ClusterManifest.objects(
+        BuiltInTemplates.read(cloud, flavor, values),
+        new ClusterRequest("demo", "team", Optional.empty(), Optional.of(3), Optional.of(2)),
+        values);
+  }
+
+  private static PlannedCluster plan(List<ObjectNode> file) {
+    Proposal proposal = new Proposal(new NothingStored(), file, "team");
+    return proposal.plan(proposal.affected().get(0));
+  }
+
+  private static List<String> findValues(List<ObjectNode> objects, String field) {
+    return objects.stream()
+        .flatMap(object -> object.findValues(field).stream())
+        .map(JsonNode::toString)
+        .toList();
+  }
+
+  /** A field as the API would store it, without the generated name of Azure's Secret. */
+  private static List<JsonNode> select(List<ObjectNode> objects, String kinds, String path) {
+    return objects.stream()
+        .filter(object -> object.path("kind").asText().matches(kinds))
+        .map(
+            object ->
+                admit(object)
+                    .at(path)
+                    .toString()
+                    .replaceAll("demo-[\\w-]+-azure-json", "azure-json"))
+        .map(text -> Manifests.value(text, Limits.DEFAULT))
+        .toList();
+  }
+
+  private static ObjectNode admit(ObjectNode object) {
+    Kind kind =
+        Kinds.findByApiVersion(object.path("apiVersion").asText(), object.path("kind").asText())
+            .orElseThrow();
+    return Admission.admit(kind, object, Optional.empty(), FieldValidation.STRICT).object();
+  }
+}

@@ -1,0 +1,20 @@
+# Text that several vSphere templates include.
+
+#begin kube-vip-lease
+#if KUBE_VIP_LONG_LEASE
+- {name: vip_leaseduration, value: "15"}
+- {name: vip_renewdeadline, value: "10"}
+- {name: vip_retryperiod, value: "2"}
+#endif
+#end kube-vip-lease
+
+#begin optional-user
+#if VSPHERE_SSH_PUBLIC_KEY
+users:
+#begin user
+- name: capv
+  sudo: ALL=(ALL) NOPASSWD:ALL
+#end user
+  sshAuthorizedKeys: ["${VSPHERE_SSH_PUBLIC_KEY:=}"]
+#endif
+#end optional-user
