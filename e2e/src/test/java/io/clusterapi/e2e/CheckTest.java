@@ -141,6 +141,25 @@ docker | | v1.33.3 | v1.33.3-missing | image | spec.template.spec.backend.docker
         .doesNotContain("d3JvbmdXb3Jk");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "aws, ec2:RunInstances, ec2:AttachVolume",
+    "azure, userAssignedIdentities/assign, attachDetachDataDisks",
+    "vsphere, Cns.Searchable, Network.Assign"
+  })
+  void aClassWithAddonsGetsItsPermissions(String provider, String own, String ofAddons)
+      throws IOException {
+    String file = file(provider, "complete-topology");
+
+    assertThat(user().clusterctl(Map.of(), file, "generate", "policy", "-f", "-").out())
+        .contains(own)
+        .doesNotContain("roleAssignments/write");
+    assertThat(user().clusterctl(Map.of(), file, "generate", "policy", "-f", "-", "--addons").out())
+        .contains(ofAddons);
+    assertThat(check(file, 0))
+        .containsPattern("rights of the add-ons|CSI driver has the privileges|Azure accepts");
+  }
+
   @Test
   void aForbiddenQuestionIsNotChecked() throws Exception {
     SimulatedClouds clouds = new SimulatedClouds(stack);
