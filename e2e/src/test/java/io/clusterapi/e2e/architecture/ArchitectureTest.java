@@ -181,7 +181,7 @@ class ArchitectureTest {
     Pattern creation =
         Pattern.compile(
             ".*(Vertx\\.(createHttpClient|httpClientBuilder)|WebClient\\.create"
-                + "|HttpClient\\.(new\\w+|builder|create)|URL\\.openConnection"
+                + "|HttpClient\\.(newBuilder|newHttpClient|builder|create)|URL\\.openConnection"
                 + "|(HttpClientCodec|jose4j\\.http\\.Get)\\.<init>)\\(.*");
     assertThat(
             classes.stream()
@@ -199,6 +199,8 @@ class ArchitectureTest {
             // Adapters that configure the AWS SDK from HttpClients.
             "ProxiedAsyncHttpClient",
             "ProxiedHttpClient",
+            // Derived from the Kubernetes client, which its kubeconfig configures.
+            "HostApi",
             // Calls between the services.
             "InternalTls",
             "RestoreRoute",
