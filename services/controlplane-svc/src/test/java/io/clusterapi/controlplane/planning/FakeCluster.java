@@ -67,9 +67,13 @@ public final class FakeCluster {
     public Instant deletedAt;
     public boolean joined;
 
+    /** The name of its Node, which another Machine may have too. */
+    public String node;
+
     FakeMachine(CreateMachine asked, String uid, Instant now) {
       this.asked = asked;
       this.uid = uid;
+      this.node = asked.getName();
       this.annotations = new HashMap<>(asked.getAnnotations());
       this.createdAt = now;
       annotations.put(

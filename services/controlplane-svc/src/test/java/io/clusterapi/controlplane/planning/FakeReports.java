@@ -112,13 +112,13 @@ final class FakeReports {
           MachineObserved.newBuilder()
               .setMeta(meta)
               .setControlPlane(true)
-              .setNodeName(machine.joined ? machine.name() : "")
+              .setNodeName(machine.joined ? machine.node : "")
               .setVersion(machine.asked.getVersion())
               .setConditions(conditions(machine.name()))
               .setWaitingForPreTerminateHook(
                   machine.deletedAt != null && machine.annotations.containsKey(Labels.KCP_HOOK))
               .build());
-      if (machine.joined) {
+      if (machine.joined && machine.node.equals(machine.name())) {
         publishNode(
             machine.name(),
             cluster.dead.contains(machine.name()) ? ConditionStatus.FALSE : ConditionStatus.TRUE);

@@ -95,6 +95,9 @@ public final class HeldMachines {
 
   /** With an external etcd, a Machine counts by its API server. */
   private static boolean votes(ControlPlaneMachine machine, ControlPlaneScope scope) {
+    if (machine.hasLostNodeTo(scope.machines())) {
+      return false;
+    }
     if (!scope.stackedEtcd()) {
       return servesApi(machine);
     }

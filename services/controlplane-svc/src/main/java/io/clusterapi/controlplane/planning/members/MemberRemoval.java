@@ -59,6 +59,7 @@ public final class MemberRemoval {
 
   private static boolean needsEtcd(ControlPlaneMachine machine, ControlPlaneScope scope) {
     return scope.stackedEtcd()
+        && !machine.hasLostNodeTo(scope.machines())
         && others(machine, scope).stream().anyMatch(other -> !other.nodeName().isEmpty());
   }
 
@@ -99,6 +100,7 @@ public final class MemberRemoval {
 
   private static void plan(ControlPlaneMachine machine, ControlPlaneScope scope) {
     if (!needsEtcd(machine, scope)) {
+      EtcdMembers.removal(machine, scope).forget();
       release(machine, "no etcd member has to be removed", scope);
       return;
     }

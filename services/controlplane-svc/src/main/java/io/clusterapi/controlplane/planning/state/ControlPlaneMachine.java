@@ -12,7 +12,7 @@ import io.clusterapi.events.NodeObserved;
 import io.clusterapi.events.Owner;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.bootstrap.KubeadmConfig;
-import io.clusterapi.model.conditions.Referenced;
+import io.clusterapi.model.conditions.HostLoss;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,7 +20,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * One Machine of a control plane. A requested Machine counts from the request on: its KubeadmConfig
@@ -39,16 +38,6 @@ public record ControlPlaneMachine(
 
   public static final String ETCD = "etcd";
   public static final String API_SERVER = "kube-apiserver";
-
-  /** The reasons by which the providers, and machine-svc, say that a host no longer exists. */
-  private static final Set<String> HOST_GONE =
-      Set.of(
-          "Vanished",
-          "InstanceTerminated",
-          "Deleted",
-          "MachineNotFound",
-          "NotFoundByBIOSUUID",
-          Referenced.DELETED);
 
   /** All Machines of the control plane, sorted by name. */
   public static List<ControlPlaneMachine> all(
@@ -139,7 +128,23 @@ public record ControlPlaneMachine(
   }
 
   public boolean hostIsGone() {
-    return hostProblem().filter(problem -> HOST_GONE.contains(problem.getReason())).isPresent();
+    return hostProblem()
+        .filter(problem -> HostLoss.REASONS.contains(problem.getReason()))
+        .isPresent();
+  }
+
+  /**
+   * Whether another of these Machines has got the host or the name of this one, and runs a Node
+   * there. The etcd member of that name is then the other's. Before that Node runs, the member is a
+   * leftover that keeps the other from joining.
+   */
+  public boolean hasLostNodeTo(List<ControlPlaneMachine> machines) {
+    boolean runs =
+        healthy(ETCD) || node.filter(seen -> seen.getReady() == ConditionStatus.TRUE).isPresent();
+    return runs
+        && machines.stream()
+            .filter(other -> other.nodeName().equals(nodeName()) && !other.hostIsGone())
+            .anyMatch(other -> hostIsGone() || other.createdAt().isAfter(createdAt()));
   }
 
   /** Its condition InfrastructureReady, while that is False. */

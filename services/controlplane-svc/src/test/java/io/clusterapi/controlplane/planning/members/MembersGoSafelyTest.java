@@ -36,6 +36,27 @@ class MembersGoSafelyTest {
     assertThat(cluster.members).containsExactly(successor.name());
   }
 
+  @Test
+  void aDeadMachineLeavesTheMemberOfTheMachineThatHasItsHost() {
+    FakeCluster cluster = new FakeCluster(3);
+    cluster.play();
+    List<FakeMachine> followers =
+        cluster.machines.values().stream()
+            .filter(machine -> !machine.name().equals(cluster.leader))
+            .toList();
+    FakeMachine dead = followers.get(0);
+    dead.node = followers.get(1).node;
+    cluster.vanished.add(dead.name());
+    cluster.members.remove(dead.name());
+
+    delete(cluster, dead);
+    cluster.play();
+
+    assertThat(cluster.done).doesNotContain(EtcdMembers.REMOVE);
+    assertThat(cluster.machines).hasSize(3).doesNotContainKey(dead.name());
+    assertThat(cluster.members).isEqualTo(cluster.machines.keySet());
+  }
+
   /** kubeadm makes the member before there is a Node: of two members both are needed. */
   @Test
   void aMachineDeletedBetweenItsMemberAndItsNodeLeavesNoMemberBehind() {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.loop.plan.Operation;
 import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.loop.plan.PlanningScope;
+import io.clusterapi.machine.planning.machine.ReusedHosts;
 import io.clusterapi.machine.planning.state.MachineReason;
 import io.clusterapi.machine.planning.state.StoredJson;
 import io.clusterapi.model.Mapper;
@@ -42,6 +43,11 @@ public final class NodeInspection {
    * Whether the cluster confirms that the Machine is unhealthy; false while the inspection runs.
    */
   boolean confirms(Machine machine, MachineHealth health) {
+    if (ReusedHosts.findSuccessor(machine, scope.snapshot()).isPresent()) {
+      // The Node says nothing of this Machine, and an external remediation might reboot it.
+      return ReusedHosts.hasLostHost(machine, scope.snapshot())
+          && !ExternalRemediation.isConfigured(scope.object());
+    }
     String request = request(machine, health.reason());
     String token = ChildNames.token(machine.getMetadata().getUid(), request);
     Operation inspection = scope.operation(OPERATION, token);

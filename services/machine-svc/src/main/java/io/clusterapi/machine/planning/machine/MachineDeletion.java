@@ -81,7 +81,8 @@ public final class MachineDeletion {
       return;
     }
     boolean needsNodeCleanup = needsNodeCleanup(scope);
-    if (needsNodeCleanup && Objects.hasAnnotationPrefix(machine, Labels.PRE_DRAIN_HOOK)) {
+    boolean needsDrain = needsNodeCleanup && !scope.summary().nodeTaken();
+    if (needsDrain && Objects.hasAnnotationPrefix(machine, Labels.PRE_DRAIN_HOOK)) {
       if (status.deletion.waitForPreDrainHookStartTime == null) {
         status.deletion.waitForPreDrainHookStartTime = timestamp(scope.now());
       }
@@ -91,7 +92,7 @@ public final class MachineDeletion {
           hooksMessage(machine, Labels.PRE_DRAIN_HOOK));
       return;
     }
-    if (!needsNodeCleanup) {
+    if (!needsDrain) {
       NodeDrain.cancel(scope);
     } else if (!NodeDrain.advance(scope)) {
       return;
@@ -122,7 +123,7 @@ public final class MachineDeletion {
           deletionMessage(machine.getSpec().bootstrap.configRef));
       return;
     }
-    if (needsNodeCleanup && !scope.memory().nodeDeleted() && scope.summary().node().isPresent()) {
+    if (needsNodeCleanup && !scope.memory().nodeDeleted()) {
       deleteNode(scope);
       if (!scope.memory().nodeDeleted()) {
         setDeleting(scope, MachineReason.DeletingNode, "Node " + status.nodeRef.name);
@@ -154,6 +155,7 @@ public final class MachineDeletion {
       scope
           .summary()
           .node()
+          .filter(node -> memory.hostReturnedAt() == 0 || !node.getProviderId().isEmpty())
           .ifPresent(node -> scope.remember(memory.withNode(NodeIdentity.of(node))));
     }
   }
@@ -177,10 +179,13 @@ public final class MachineDeletion {
     return false;
   }
 
-  /** Whether the Node exists and the rest of its cluster stays. */
+  /**
+   * Whether the Node exists and the rest of its cluster stays. If the host passes to another
+   * Machine during the deletion, the remembered {@link NodeIdentity} protects that Machine's Node.
+   */
   private static boolean needsNodeCleanup(MachineScope scope) {
     return scope.object().getStatus().nodeRef != null
-        && scope.summary().node().isPresent()
+        && (scope.summary().node().isPresent() || scope.summary().nodeTaken())
         && scope.memory().node() != null
         && othersStay(scope)
         && !isLastOfControlPlane(scope)

@@ -28,6 +28,7 @@ import java.util.Optional;
  * @param hostExists the infrastructure machine exists
  * @param host the state of the infrastructure machine
  * @param node the Node with the Machine's providerID
+ * @param nodeTaken a Node of its name or providerID exists, but is another Machine's
  * @param nodesWithoutProvider the number of Nodes without a providerID, while the Machine has no
  *     Node
  * @param workload the link to the workload cluster
@@ -40,6 +41,7 @@ public record MachineSummary(
     boolean hostExists,
     Optional<InfraMachineObserved> host,
     Optional<NodeObserved> node,
+    boolean nodeTaken,
     int nodesWithoutProvider,
     Optional<WorkloadObserved> workload,
     List<String> outdated,
@@ -67,6 +69,7 @@ public record MachineSummary(
             || snapshot.view(InfraMachineDesired.class, infra.kind, infra.name).isPresent(),
         host,
         node,
+        node.isEmpty() && findRegistered(machine, snapshot).isPresent(),
         node.isPresent() ? 0 : MachineIndexes.findNodes("", snapshot).size(),
         snapshot.view(WorkloadObserved.class),
         PoolHost.isOfPool(machine)
@@ -120,7 +123,15 @@ public record MachineSummary(
         .filter(deployment -> Objects.isControlledBy(set, deployment));
   }
 
+  /** A lost host registers no Node, so one without a providerID is of the name's next user. */
   public static Optional<NodeObserved> node(Machine machine, ClusterSnapshot snapshot) {
+    return findRegistered(machine, snapshot)
+        .filter(
+            node -> !node.getProviderId().isEmpty() || !ReusedHosts.hasLostHost(machine, snapshot))
+        .filter(node -> ReusedHosts.findSuccessor(machine, snapshot).isEmpty());
+  }
+
+  private static Optional<NodeObserved> findRegistered(Machine machine, ClusterSnapshot snapshot) {
     String providerId = machine.getSpec().providerID;
     if (providerId == null) {
       return Optional.empty();
@@ -143,6 +154,7 @@ public record MachineSummary(
     return !Objects.isDeleting(machine)
         && MachineIndexes.withSameProviderId(machine, snapshot)
                 .filter(each -> !Objects.isDeleting(each))
+                .filter(each -> ReusedHosts.findSuccessor(each, snapshot).isEmpty())
                 .count()
             == 1;
   }

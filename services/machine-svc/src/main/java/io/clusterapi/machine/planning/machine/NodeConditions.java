@@ -63,6 +63,15 @@ final class NodeConditions {
     if (summary.node().isPresent()) {
       return List.of(healthyCondition(summary.node().get()), readyCondition(summary.node().get()));
     }
+    if (summary.nodeTaken()) {
+      return bothConditions(
+          Conditions.FALSE,
+          MachineReason.NodeDeleted,
+          "Node "
+              + machine.getStatus().nodeRef.name
+              + " belongs to another Machine, which has reused this Machine's instance or name"
+              + (Objects.isDeleting(machine) ? "" : ". Delete this Machine; the Node stays"));
+    }
     // While the Node cannot be read, it is unknown whether the Node is gone.
     return down.isPresent() && Conditions.has(machine.getStatus().conditions, "NodeHealthy")
         ? List.of()
