@@ -74,6 +74,12 @@ class SharedBucketTest extends OnSimulator<AwsIgnitionFixture> {
     run.until("the cluster is gone", run::gone);
 
     assertThat(grants()).isEmpty();
+
+    int writes = cloud.simulator().faults().calls().get("s3:PutBucketPolicy");
+    second(run, "default", Verb.DELETE);
+    assertThat(cloud.simulator().faults().calls())
+        .as("a former owner leaves the policy of a bucket without marks")
+        .containsEntry("s3:PutBucketPolicy", writes);
   }
 
   @Test

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.simulator.cloud.Documents;
+import io.clusterapi.simulator.cloud.Resource;
 
 /** Inbound NAT rules, which have addresses of their own and are kept with their load balancer. */
 final class NatRules {
@@ -24,12 +25,26 @@ final class NatRules {
 
   static ObjectNode get(ArmCall call) {
     JsonNode document = ArmStore.documentOf(balancer(call, object()));
-    return (ObjectNode)
-        Documents.items(document.path("properties").path(FIELD))
-            .filter(rule -> rule.path("name").asText().equals(call.id().name()))
-            .findFirst()
-            .orElseThrow(() -> ArmError.notFound(call.id()))
-            .deepCopy();
+    ObjectNode found =
+        (ObjectNode)
+            Documents.items(document.path("properties").path(FIELD))
+                .filter(rule -> rule.path("name").asText().equals(call.id().name()))
+                .findFirst()
+                .orElseThrow(() -> ArmError.notFound(call.id()))
+                .deepCopy();
+    for (Resource nic : call.list(AzureType.INTERFACE.arm())) {
+      for (JsonNode configuration : nic.shown().at("/properties/ipConfigurations")) {
+        if (Documents.items(configuration.at("/properties/loadBalancerInboundNatRules"))
+            .anyMatch(rule -> rule.path("id").asText().equalsIgnoreCase(call.id().key()))) {
+          found
+              .withObject("/properties/backendIPConfiguration")
+              .put(
+                  "id",
+                  nic.text("id") + "/ipConfigurations/" + configuration.path("name").asText());
+        }
+      }
+    }
+    return found;
   }
 
   static ArmAnswer put(ArmCall call, ArmStore store) {

@@ -50,6 +50,10 @@ public interface PartDriver {
   /**
    * Deletes a part. If the cloud does not know it, the outcome is {@link PartOutcome#gone}. If
    * something still uses it, that is a transient failure whose message names the user.
+   *
+   * <p>If the cloud can give the identifier to another resource, read the ownership tag first, and
+   * treat another owner's resource as gone. Delete a resource that this read does not show only if
+   * {@link PartTry#mayBeUnlisted}.
    */
   Uni<PartOutcome> delete(PartTry attempt, String id);
 

@@ -32,6 +32,11 @@ public record PartTry(ClusterKey clusterKey, PartRequest request, String token, 
     return request.key();
   }
 
+  /** For a deletion: whether the resource is so new that a read may not show it yet. */
+  public boolean mayBeUnlisted() {
+    return request.uncertain();
+  }
+
   /** The parameters as the type that they were written from. */
   public <P> P parameters(Class<P> type) {
     try {

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.azure.planning.ArmType;
 import io.clusterapi.azure.planning.AzureTags;
 import io.clusterapi.loop.operation.OperationFailure;
-import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.driver.PartTry;
@@ -16,10 +15,8 @@ import io.clusterapi.provider.part.PartRequest.Verb;
 import io.clusterapi.provider.part.PartWatchRequest;
 import io.clusterapi.provider.part.Sighting;
 import io.clusterapi.provider.part.Sighting.Presence;
-import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,11 +48,13 @@ abstract class ArmDriver implements PartDriver {
   /** Addresses of operations that this process has begun for parts not stored yet, by resource. */
   private final Map<String, String> begun = new ConcurrentHashMap<>();
 
-  private final LongLists longLists = new LongLists();
+  private final ArmObserver observer;
 
   ArmDriver(ArmCalls calls, ArmType type) {
     this.calls = calls;
     this.type = type;
+    this.observer =
+        new ArmObserver(calls, type, (part, found) -> seen(part.account(), part, found));
   }
 
   @Override
@@ -138,6 +137,7 @@ abstract class ArmDriver implements PartDriver {
     Account account = attempt.account();
     return calls
         .get(account, type, id)
+        .call(found -> rejectSuccessor(attempt, id, found))
         .flatMap(
             found -> {
               if (!ours(attempt, found)) {
@@ -152,6 +152,42 @@ abstract class ArmDriver implements PartDriver {
                         : Uni.createFrom().<PartOutcome>failure(busy(id));
               };
             });
+  }
+
+  /** Ends an update or a deletion if the name has passed to another owner's resource. */
+  private Uni<?> rejectSuccessor(PartTry attempt, String id, ObjectNode found) {
+    if (found == null || attempt.request().verb() == Verb.ENSURE || attempt.request().unclaimed()) {
+      return Uni.createFrom().voidItem();
+    }
+    return isOfSuccessor(attempt, id, found)
+        .invoke(
+            taken -> {
+              if (taken) {
+                throw AzureFailures.exception(
+                    Category.ENDED, "", id + " was deleted, and another owner uses its name");
+              }
+            });
+  }
+
+  /** A resource without tags overrides this, and reads the resource that it belongs to. */
+  protected Uni<Boolean> isOfSuccessor(PartTry attempt, String id, ObjectNode found) {
+    return Uni.createFrom()
+        .item(
+            !usesForeign()
+                && AzureTags.hasAnotherOwner(found, attempt.owner().mark(), attempt.key()));
+  }
+
+  /** Whether the holder has another owner. For a deletion, a lack of our tags is enough. */
+  protected final Uni<Boolean> isAnothers(PartTry attempt, ArmType holder, String id) {
+    return calls
+        .find(attempt.account(), holder, id)
+        .map(
+            found ->
+                found != null
+                    && (found.path("tags").has(AzureTags.OWNER_UID)
+                        ? AzureTags.hasAnotherOwner(found, attempt.owner().mark(), attempt.key())
+                        : attempt.request().verb() == Verb.DELETE
+                            && !AzureTags.isOwned(found, attempt.owner().cluster())));
   }
 
   /** The resource without the values that have left its declaration. */
@@ -262,12 +298,13 @@ abstract class ArmDriver implements PartDriver {
     begun.remove(id);
     return calls
         .find(attempt.account(), type, id)
+        .call(found -> rejectSuccessor(attempt, id, found))
         .flatMap(
             found -> {
               if (found != null) {
                 shown(id);
               }
-              boolean hidden = found == null && madeHere(attempt);
+              boolean hidden = found == null && attempt.mayBeUnlisted() && madeHere(attempt);
               if (found == null && !hidden && mayBeHidden(id)) {
                 return Uni.createFrom().failure(lookingAgain(id));
               }
@@ -301,9 +338,9 @@ abstract class ArmDriver implements PartDriver {
   }
 
   /**
-   * Whether the provider certainly created the resource. Then it is deleted even if a read does not
-   * show it, since that answer may be older than the resource. False if the resource may belong to
-   * somebody else.
+   * Whether the provider certainly created the resource. Then a new one is deleted even if a read
+   * does not show it, since that answer may be older than the resource. False if the resource may
+   * belong to somebody else.
    */
   protected boolean madeHere(PartTry attempt) {
     return !usesForeign();
@@ -343,92 +380,9 @@ abstract class ArmDriver implements PartDriver {
     return type == ArmType.MACHINE ? 1 : 10;
   }
 
-  /**
-   * Reads one list for all parts of a resource group, and asks by name for those it lacks. A few
-   * parts of a long list are read by name.
-   */
   @Override
   public final Uni<List<Sighting>> observe(Account account, List<PartWatchRequest> parts) {
-    Map<String, List<PartWatchRequest>> lists = new TreeMap<>();
-    parts.forEach(
-        part ->
-            lists
-                .computeIfAbsent(ArmType.key(ArmType.listOf(part.id())), key -> new ArrayList<>())
-                .add(part));
-    return Multi.createFrom()
-        .iterable(lists.values())
-        .onItem()
-        .transformToUniAndConcatenate(
-            some ->
-                observeList(account, some)
-                    .onFailure(ArmDriver::isThrottled)
-                    .recoverWithItem(List.of()))
-        .collect()
-        .asList()
-        .map(
-            all -> {
-              List<Sighting> flat = new ArrayList<>();
-              all.forEach(flat::addAll);
-              return flat;
-            });
-  }
-
-  /** A throttled resource must not hide those of other groups. */
-  private static boolean isThrottled(Throwable failure) {
-    return CloudException.is(failure, Category.THROTTLED)
-        || CloudException.is(failure, Category.NOT_YET);
-  }
-
-  private Uni<List<Sighting>> observeList(Account account, List<PartWatchRequest> parts) {
-    String list = ArmType.listOf(parts.get(0).id());
-    Uni<List<ObjectNode>> listed =
-        type == ArmType.GROUP || longLists.isTooLongFor(list, parts.size())
-            ? byName(account, parts)
-            : calls
-                .list(account, type, list)
-                .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
-                .recoverWithItem(List.of())
-                .invoke(found -> longLists.note(list, found.size()));
-    return listed.flatMap(
-        found -> {
-          Map<String, ObjectNode> byId = new HashMap<>();
-          found.forEach(one -> byId.put(ArmType.key(one.path("id").asText()), one));
-          return Multi.createFrom()
-              .iterable(parts)
-              .onItem()
-              .transformToUniAndConcatenate(
-                  part -> sighting(account, part, byId.get(ArmType.key(part.id()))))
-              .collect()
-              .asList();
-        });
-  }
-
-  private Uni<List<ObjectNode>> byName(Account account, List<PartWatchRequest> parts) {
-    return Multi.createFrom()
-        .iterable(parts)
-        .onItem()
-        .transformToUniAndConcatenate(part -> calls.find(account, type, part.id()))
-        .collect()
-        .asList();
-  }
-
-  private Uni<Sighting> sighting(Account account, PartWatchRequest part, ObjectNode found) {
-    if (found != null) {
-      return seen(account, part, found);
-    }
-    boolean known = part.phase() == PartPhase.READY || part.phase() == PartPhase.TERMINATING;
-    if (!known) {
-      return Uni.createFrom().item(Sighting.of(part.id(), Presence.UNKNOWN, Map.of()));
-    }
-    // Lists come from a cache. Only if the resource's own provider does not know it either is it
-    // gone.
-    return calls
-        .find(account, type, part.id())
-        .flatMap(
-            again ->
-                again == null
-                    ? Uni.createFrom().item(Sighting.of(part.id(), Presence.GONE, Map.of()))
-                    : seen(account, part, again));
+    return observer.observe(account, parts);
   }
 
   private Uni<Sighting> seen(Account account, PartWatchRequest part, ObjectNode found) {

@@ -106,6 +106,13 @@ class DocumentDriver extends ArmDriver {
   }
 
   @Override
+  protected Uni<Boolean> isOfSuccessor(PartTry attempt, String id, ObjectNode found) {
+    return type == ArmType.SUBNET && madeHere(attempt)
+        ? isAnothers(attempt, ArmType.NETWORK, attempt.input(PartKeys.KEY_NETWORK))
+        : super.isOfSuccessor(attempt, id, found);
+  }
+
+  @Override
   protected boolean madeHere(PartTry attempt) {
     return type == ArmType.SUBNET
         ? attempt.inputAttribute(PartKeys.KEY_NETWORK, MANAGED).equals("true")

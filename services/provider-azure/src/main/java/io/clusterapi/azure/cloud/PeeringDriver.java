@@ -2,10 +2,12 @@ package io.clusterapi.azure.cloud;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.azure.planning.ArmType;
+import io.clusterapi.azure.planning.PartKeys;
 import io.clusterapi.provider.driver.Absences;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.part.PartWatchRequest;
 import io.clusterapi.provider.part.Sighting;
+import io.smallrye.mutiny.Uni;
 import java.util.Map;
 
 /**
@@ -25,6 +27,18 @@ final class PeeringDriver extends DocumentDriver {
   @Override
   protected boolean ours(PartTry attempt, ObjectNode found) {
     return !attempt.request().adopted() && mayUse(attempt, found);
+  }
+
+  /** The cluster's network holds the forward peering, and is the target of the reverse one. */
+  @Override
+  protected Uni<Boolean> isOfSuccessor(PartTry attempt, String id, ObjectNode found) {
+    boolean forward = attempt.request().inputs().containsKey(PartKeys.KEY_NETWORK);
+    return ours(attempt, found)
+        ? isAnothers(
+            attempt,
+            ArmType.NETWORK,
+            forward ? attempt.input(PartKeys.KEY_NETWORK) : found.at(TARGET).asText())
+        : Uni.createFrom().item(false);
   }
 
   // Networks of one name in two resource groups want the same name for their peerings in a hub.

@@ -94,7 +94,7 @@ final class RoleAssignmentDriver implements PartDriver {
         .find(attempt.account(), TYPE, id)
         .call(
             found ->
-                found == null || own.matches(found)
+                (found == null ? attempt.mayBeUnlisted() : own.matches(found))
                     ? calls.delete(attempt.account(), TYPE, id)
                     : Uni.createFrom().voidItem())
         .replaceWith(PartOutcome.gone());

@@ -151,14 +151,14 @@ final class ScaleSetDriver implements PartDriver {
         .ignoreAsUni();
   }
 
-  /** A read that shows nothing may be older than the scale set, so the deletion goes ahead. */
+  /** A read that shows nothing may be older than a new scale set, whose deletion goes ahead. */
   @Override
   public Uni<PartOutcome> delete(PartTry attempt, String id) {
     return calls
         .find(attempt.account(), TYPE, id)
         .flatMap(
             found ->
-                found != null && !isOwned(found, attempt.owner().mark())
+                !(found == null ? attempt.mayBeUnlisted() : isOwned(found, attempt.owner().mark()))
                     ? Uni.createFrom().item(PartOutcome.gone())
                     : calls
                         .delete(attempt.account(), TYPE, id)

@@ -70,6 +70,15 @@ final class SshRuleDriver extends ArmDriver {
     return true;
   }
 
+  /** A rule that is in use belongs to the owner of its network interface. */
+  @Override
+  protected Uni<Boolean> isOfSuccessor(PartTry attempt, String id, ObjectNode found) {
+    String user = found.at("/properties/backendIPConfiguration/id").asText();
+    return user.isEmpty()
+        ? Uni.createFrom().item(false)
+        : isAnothers(attempt, ArmType.INTERFACE, user.replaceFirst("(?i)/ipConfigurations/.*", ""));
+  }
+
   @Override
   protected ObjectNode kept(PartTry attempt) {
     return null;

@@ -61,6 +61,16 @@ public final class AzureTags {
                     && tag.getValue().asText().equals("owned"));
   }
 
+  /** Whether another object has created a resource under the name that this part had. */
+  public static boolean hasAnotherOwner(JsonNode resource, String mark, String part) {
+    String owner =
+        resource
+            .path("tags")
+            .path(OWNER_UID)
+            .asText(resource.at("/properties/metadata").path(RECORD_OWNER_UID).asText());
+    return !owner.isEmpty() && !owner.equals(SHARED) && !owner.equals(ownerValue(mark, part));
+  }
+
   /** The name of the cluster for which a resource was made; empty if it names none. */
   public static String clusterOf(JsonNode resource) {
     return resource.path("tags").properties().stream()

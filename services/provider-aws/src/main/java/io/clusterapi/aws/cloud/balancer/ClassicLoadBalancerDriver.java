@@ -159,8 +159,9 @@ public final class ClassicLoadBalancerDriver extends BalancingDriver<LoadBalance
             .map(
                 found ->
                     found
-                        .filter(tags -> !attempt.owner().mark().equals(tags.get(AwsTags.OWNER_UID)))
-                        .isPresent());
+                        .map(tags -> !attempt.owner().mark().equals(tags.get(AwsTags.OWNER_UID)))
+                        .orElse(
+                            attempt.request().verb() == Verb.DELETE && !attempt.mayBeUnlisted()));
   }
 
   /** Sets subnets, security groups and listener as declared. */
@@ -331,6 +332,12 @@ public final class ClassicLoadBalancerDriver extends BalancingDriver<LoadBalance
 
   @Override
   protected Sighting sighting(PartWatchRequest part, LoadBalancerDescription found) {
+    // A later load balancer of the same name gets another DNS name.
+    if (!found
+        .dnsName()
+        .equalsIgnoreCase(part.attributes().getOrDefault("dnsName", found.dnsName()))) {
+      return Sighting.of(part.id(), Presence.UNKNOWN, Map.of());
+    }
     boolean same =
         AwsCalls.applied(part, Params.ClassicLoadBalancer.class)
             .map(wanted -> asDeclared(wanted, part.inputs()::get, found))

@@ -83,6 +83,10 @@ final class EksAccessEntryDriver implements PartDriver {
 
   @Override
   public Uni<String> create(PartTry attempt) {
+    return EksDriver.requireOwnCluster(calls, attempt).chain(() -> requestCreation(attempt));
+  }
+
+  private Uni<String> requestCreation(PartTry attempt) {
     var entry = declared(attempt);
     return calls
         .eks(
@@ -105,6 +109,7 @@ final class EksAccessEntryDriver implements PartDriver {
   @Override
   public Uni<PartOutcome> configure(PartTry attempt, String principal) {
     return describe(attempt, principal)
+        .call(() -> EksDriver.requireOwnCluster(calls, attempt))
         .call(found -> updateUser(attempt, found))
         .call(found -> updatePolicies(attempt, found))
         .call(

@@ -60,6 +60,10 @@ final class EksAddonDriver extends EksDriver {
 
   @Override
   public Uni<String> create(PartTry attempt) {
+    return requireOwnCluster(calls, attempt).chain(() -> requestCreation(attempt));
+  }
+
+  private Uni<String> requestCreation(PartTry attempt) {
     EksParams.Addon wanted = attempt.parameters(EksParams.Addon.class);
     var declared = wanted.declared();
     return calls
@@ -85,6 +89,7 @@ final class EksAddonDriver extends EksDriver {
   public Uni<PartOutcome> configure(PartTry attempt, String id) {
     EksParams.Addon wanted = attempt.parameters(EksParams.Addon.class);
     return describe(attempt.account(), id)
+        .call(() -> requireOwnCluster(calls, attempt))
         .call(addon -> tag(calls, attempt, addon.addonArn(), addon.tags(), wanted.tags()))
         .flatMap(
             addon ->
@@ -142,6 +147,7 @@ final class EksAddonDriver extends EksDriver {
   @Override
   protected Uni<Sighting> sight(Account account, PartWatchRequest part) {
     return describe(account, part.id())
+        .invoke(addon -> rejectSuccessor(addon.tags(), part))
         .map(
             addon -> {
               String problem =

@@ -1,9 +1,12 @@
 package io.clusterapi.aws.cloud.eks;
 
 import io.clusterapi.aws.cloud.client.AwsCalls;
+import io.clusterapi.aws.cloud.client.AwsFailures;
 import io.clusterapi.aws.cloud.driver.NetworkPace;
 import io.clusterapi.aws.planning.AwsTags;
+import io.clusterapi.aws.planning.EksKinds;
 import io.clusterapi.planning.ChildNames;
+import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.LimitedCalls;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.driver.PartDriver.Uniqueness;
@@ -67,6 +70,10 @@ abstract class EksDriver implements PartDriver {
   }
 
   final Uni<Cluster> describeCluster(Account account, String name) {
+    return describeCluster(calls, account, name);
+  }
+
+  private static Uni<Cluster> describeCluster(AwsCalls calls, Account account, String name) {
     return calls
         .eks(
             account,
@@ -74,6 +81,28 @@ abstract class EksDriver implements PartDriver {
             "DescribeCluster " + name,
             eks -> eks.describeCluster(r -> r.name(name)))
         .map(DescribeClusterResponse::cluster);
+  }
+
+  /** The cluster that a part changes. Another owner may have created one of the same name since. */
+  static Uni<Cluster> requireOwnCluster(AwsCalls calls, PartTry attempt) {
+    String name = attempt.input(EksKinds.KEY_CLUSTER);
+    return describeCluster(calls, attempt.account(), name)
+        .invoke(
+            cluster -> {
+              if (!isMine(cluster.tags(), attempt)) {
+                throw AwsFailures.exception(
+                    Category.NOT_YET,
+                    "The EKS cluster %s lacks the tag %s of this object, so the provider does not change it"
+                        .formatted(name, AwsTags.OWNER_UID));
+              }
+            });
+  }
+
+  /** Fails an observation as "not found" if these tags name another owner. */
+  static void rejectSuccessor(Map<String, String> tags, PartWatchRequest part) {
+    if (!tags.getOrDefault(AwsTags.OWNER_UID, part.mark()).equals(part.mark())) {
+      throw AwsFailures.exception(Category.NOT_FOUND, part.id() + " has another owner");
+    }
   }
 
   /** Whether the owner of the part has made the resource with these tags. */

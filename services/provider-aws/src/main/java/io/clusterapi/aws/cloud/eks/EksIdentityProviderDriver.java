@@ -87,6 +87,10 @@ final class EksIdentityProviderDriver extends EksDriver {
 
   @Override
   public Uni<String> create(PartTry attempt) {
+    return requireOwnCluster(calls, attempt).chain(() -> requestCreation(attempt));
+  }
+
+  private Uni<String> requestCreation(PartTry attempt) {
     EksParams.IdentityProvider wanted = attempt.parameters(EksParams.IdentityProvider.class);
     var declared = wanted.declared();
     OidcIdentityProviderConfigRequest issuer =

@@ -57,7 +57,8 @@ final class EksNodeRoleDriver extends EksDriver {
         .call(
             role ->
                 wanted.byEntry()
-                    ? admitByEntry(attempt, cluster, role)
+                    ? requireOwnCluster(calls, attempt)
+                        .call(() -> admitByEntry(attempt, cluster, role))
                     : admitByMapping(attempt, role))
         .map(
             role ->

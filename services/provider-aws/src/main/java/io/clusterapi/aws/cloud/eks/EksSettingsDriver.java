@@ -73,7 +73,7 @@ final class EksSettingsDriver extends EksDriver {
 
   @Override
   public Uni<PartOutcome> configure(PartTry attempt, String name) {
-    return describeCluster(attempt.account(), name)
+    return requireOwnCluster(calls, attempt)
         .flatMap(
             cluster -> {
               Optional<Step> step = next(cluster, attempt.parameters(EksParams.Settings.class));
@@ -148,6 +148,7 @@ final class EksSettingsDriver extends EksDriver {
 
   private Uni<Sighting> compare(Account account, PartWatchRequest part) {
     return describeCluster(account, part.id())
+        .invoke(cluster -> rejectSuccessor(cluster.tags(), part))
         .map(
             cluster -> {
               boolean active = cluster.status() == ClusterStatus.ACTIVE;

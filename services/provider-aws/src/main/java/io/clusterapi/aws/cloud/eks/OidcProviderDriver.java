@@ -1,9 +1,11 @@
 package io.clusterapi.aws.cloud.eks;
 
 import io.clusterapi.aws.cloud.client.AwsCalls;
+import io.clusterapi.aws.cloud.client.AwsFailures;
 import io.clusterapi.aws.planning.EksKinds;
 import io.clusterapi.aws.planning.EksParams;
 import io.clusterapi.aws.planning.Regions;
+import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.LimitedCalls;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.driver.PartDriver.Uniqueness;
@@ -90,7 +92,7 @@ final class OidcProviderDriver implements PartDriver {
 
   @Override
   public Uni<PartOutcome> configure(PartTry attempt, String arn) {
-    return readTags(attempt, arn)
+    return readOwnTags(attempt, arn)
         .call(
             found ->
                 IamTags.apply(
@@ -118,12 +120,26 @@ final class OidcProviderDriver implements PartDriver {
 
   @Override
   public Uni<PartOutcome> delete(PartTry attempt, String arn) {
-    return calls
-        .iam(
-            attempt.account(),
-            AwsCalls.WRITE,
-            "DeleteOpenIDConnectProvider " + arn,
-            iam -> iam.deleteOpenIDConnectProvider(r -> r.openIDConnectProviderArn(arn)))
+    return readOwnTags(attempt, arn)
+        .chain(
+            () ->
+                calls.iam(
+                    attempt.account(),
+                    AwsCalls.WRITE,
+                    "DeleteOpenIDConnectProvider " + arn,
+                    iam -> iam.deleteOpenIDConnectProvider(r -> r.openIDConnectProviderArn(arn))))
         .replaceWith(PartOutcome.gone());
+  }
+
+  /** Anybody's provider for the same issuer has the same ARN. */
+  private Uni<List<Tag>> readOwnTags(PartTry attempt, String arn) {
+    return readTags(attempt, arn)
+        .invoke(
+            found -> {
+              if (!EksDriver.isMine(IamTags.map(found), attempt)) {
+                throw AwsFailures.exception(
+                    Category.ENDED, "The OIDC provider " + arn + " lacks the tag of this object");
+              }
+            });
   }
 }

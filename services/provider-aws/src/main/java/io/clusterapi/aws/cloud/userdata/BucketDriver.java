@@ -266,14 +266,23 @@ public final class BucketDriver implements PartDriver {
   public Uni<PartOutcome> delete(PartTry attempt, String id) {
     ObjectPath mark = ObjectPath.parse(id);
     Account account = attempt.account();
-    Uni<?> steps = deleteMark(account, mark);
-    if (isOwned(mark)) {
-      steps = steps.chain(() -> deleteBucket(account, mark.bucket()));
-    }
+    Uni<?> steps =
+        isOwned(mark)
+            ? listMarks(account, mark.bucket())
+                .chain(marks -> leave(account, mark, !marks.isEmpty()))
+            : deleteMark(account, mark);
     return steps.replaceWith(PartOutcome.gone());
   }
 
-  private Uni<Void> deleteBucket(Account account, String bucket) {
+  /**
+   * A bucket without marks may be somebody else's of the same name, so its policy stays. It is
+   * deleted if it is empty, because an earlier try may have removed the mark.
+   */
+  private Uni<Void> leave(Account account, ObjectPath own, boolean marked) {
+    return deleteMark(account, own).chain(() -> deleteBucket(account, own.bucket(), marked));
+  }
+
+  private Uni<Void> deleteBucket(Account account, String bucket, boolean marked) {
     return calls
         .s3(
             account,
@@ -282,7 +291,7 @@ public final class BucketDriver implements PartDriver {
             s3 -> s3.deleteBucket(r -> r.bucket(bucket)))
         .replaceWithVoid()
         .onFailure(failure -> hasCode(failure, "BucketNotEmpty"))
-        .recoverWithUni(() -> revoke(account, bucket));
+        .recoverWithUni(() -> marked ? revoke(account, bucket) : Uni.createFrom().voidItem());
   }
 
   /**

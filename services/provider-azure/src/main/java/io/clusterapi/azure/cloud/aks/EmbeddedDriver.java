@@ -348,7 +348,7 @@ abstract class EmbeddedDriver implements PartDriver {
   private Sighting judge(PartWatchRequest part, ObjectNode found, ObjectNode operation) {
     String id = part.id();
     boolean pending = part.phase() == PartPhase.PENDING;
-    if (found == null) {
+    if (found == null || isReplacedCluster(part, found)) {
       // A cluster that is only missing is observed further, in case it shows again.
       return Sighting.of(
           id,
@@ -376,6 +376,13 @@ abstract class EmbeddedDriver implements PartDriver {
       return Sighting.of(id, Presence.READY, settled(found, owned, ""));
     }
     return compare(part, wanted, found, operation);
+  }
+
+  /** Clusters share groups and networks, but never take another owner's AKS cluster. */
+  private boolean isReplacedCluster(PartWatchRequest part, ObjectNode found) {
+    return type == ArmType.MANAGED_CLUSTER
+        && known(part, AksParams.MANAGED).equals("true")
+        && AzureTags.hasAnotherOwner(found, part.mark(), part.key());
   }
 
   private Sighting compare(
