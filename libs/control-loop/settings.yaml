@@ -7,6 +7,7 @@ All services:
     meaning: Address at which [other replicas of the service](../guide/operations.md#several-processes-of-a-service) reach this one. On Kubernetes, use the Pod's IP address.
   capi.http.shutdown-delay: How long a process keeps serving after SIGTERM while reporting that it is not ready. This gives a Kubernetes Service time to stop routing requests to it.
   capi.tracing.endpoint: URL of an OTLP/HTTP collector, such as `http://collector:4318`. Requires a [build with tracing](../guide/operations.md#traces).
+  capi.log.cloud-calls: With `DEBUG`, the providers [log every cloud call](../guide/cloud-calls.md#log-every-call). With `INFO` they do not, and `inherit` follows `capi.log.level`.
   capi.log.level: 'Log level: `DEBUG`, `INFO`, `WARN` or `ERROR`.'
 Kafka:
   capi.kafka.partitions: Number of partitions of the topics that a service creates. Do not change it later, because that breaks the ordering of a cluster's records.

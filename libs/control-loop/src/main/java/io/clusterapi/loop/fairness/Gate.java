@@ -2,7 +2,9 @@ package io.clusterapi.loop.fairness;
 
 import io.smallrye.mutiny.Uni;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Stands before something that serves in the order of arrival, such as a pool of connections. It
@@ -11,6 +13,9 @@ import java.util.concurrent.CompletableFuture;
 public final class Gate {
   private final QueueOrder<CompletableFuture<Void>> waiting = new QueueOrder<>();
   private final Places places;
+
+  /** Work that ends at once must not admit its successor recursively: queues can be long. */
+  private final Set<Thread> handingOver = ConcurrentHashMap.newKeySet();
 
   public Gate(int atOnce) {
     this.places = new Places(atOnce);
@@ -45,7 +50,13 @@ public final class Gate {
         places.free(rank.cluster());
       }
     }
-    admit();
+    if (handingOver.add(Thread.currentThread())) {
+      try {
+        admit();
+      } finally {
+        handingOver.remove(Thread.currentThread());
+      }
+    }
   }
 
   private void admit() {

@@ -8,7 +8,8 @@ import java.util.List;
 public interface AccountProbe {
   /**
    * Where the account's credentials lead. It is asked before every cloud call, so it answers from
-   * memory unless something has changed. It fails as a call without credentials would.
+   * memory unless something has changed. It fails as a call without credentials would. Its own
+   * calls must use {@link LimitedCalls#withoutSlots}.
    */
   Uni<AccountIdentity> identify(Account account);
 

@@ -4,6 +4,9 @@ import io.clusterapi.loop.credential.Logins;
 import io.clusterapi.loop.operation.FailedCall;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.operation.Receipt;
+import java.net.ConnectException;
+import java.net.HttpURLConnection;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -30,6 +33,35 @@ public final class CloudException extends RuntimeException {
     return answers.length == 0
         ? this
         : new CloudException(failure, classify.apply(answers[0]).receipt, getCause());
+  }
+
+  boolean hasResponse() {
+    return receipt.status() != 0;
+  }
+
+  /**
+   * Whether the cloud may still be working on the request. The timeouts of the HTTP libraries have
+   * no common type.
+   */
+  boolean isTimeout() {
+    if (failure.category() != CloudFailure.Category.UNKNOWN_OUTCOME) {
+      return false;
+    }
+    boolean timeout = receipt.status() == HttpURLConnection.HTTP_GATEWAY_TIMEOUT;
+    for (Throwable cause = getCause(); cause != null; cause = cause.getCause()) {
+      if (cause instanceof ConnectException) {
+        return false;
+      }
+      timeout |= cause.getClass().getName().endsWith("TimeoutException");
+    }
+    return timeout;
+  }
+
+  CloudException retryingAfter(Duration pause) {
+    return new CloudException(
+        new CloudFailure(failure.category(), failure.code(), failure.message(), Optional.of(pause)),
+        receipt,
+        getCause());
   }
 
   /** The failure as a support bundle shows it. */

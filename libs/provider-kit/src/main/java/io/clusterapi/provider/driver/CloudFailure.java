@@ -68,7 +68,10 @@ public record CloudFailure(
       case INVALID, ENDED -> OperationFailure.terminal(reason(), text());
       case THROTTLED, QUOTA, NO_CAPACITY, UNAUTHORIZED, CREDENTIALS_REFUSED ->
           OperationFailure.throttled(reason(), text(), retryAfter.orElse(pause()));
-      default -> OperationFailure.transientProblem(reason(), text(), null);
+      default ->
+          category == Category.UNKNOWN_OUTCOME && retryAfter.isPresent()
+              ? OperationFailure.throttled(reason(), text(), retryAfter.get())
+              : OperationFailure.transientProblem(reason(), text(), null);
     };
   }
 

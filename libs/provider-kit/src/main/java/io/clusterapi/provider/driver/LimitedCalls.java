@@ -1,23 +1,27 @@
 package io.clusterapi.provider.driver;
 
+import io.clusterapi.loop.fairness.Rank;
 import io.clusterapi.loop.operation.CallNotes;
 import io.clusterapi.loop.trace.Traces;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.limit.CallClass;
+import io.clusterapi.provider.limit.CallSlots;
 import io.clusterapi.provider.limit.RateLimiter;
 import io.clusterapi.provider.limit.Urgency;
 import io.clusterapi.provider.part.Account;
+import io.smallrye.mutiny.Context;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Every call to a cloud goes through here. It waits for the rate limit before the call, and
- * classifies a failure after it. When the cloud throttles, all calls of that account and class
- * wait.
+ * Every call to a cloud goes through here. It waits for the rate limit and for one of the {@link
+ * CallSlots} before the call, and classifies a failure after it. When the cloud throttles, all
+ * calls of that account and class wait.
  *
  * <p>One try of an operation makes up to a dozen calls. When one fails, the operation begins again
  * with the first, after pauses that grow to 30 s. If every third call fails, four of five tries of
@@ -38,24 +42,37 @@ public final class LimitedCalls {
   private static final Duration TIMED_OUT = Duration.ofSeconds(5);
 
   private final RateLimiter limiter;
+  private final Optional<CallSlots> slots;
   private final BiFunction<String, Throwable, CloudException> classify;
   private final LongSupplier nanoTime;
 
   /**
+   * @param inFlight the most calls that one account gets at the same time
    * @param classify translates a failure of the named call; keeps a {@link CloudException}
    *     unchanged
    */
-  public LimitedCalls(RateLimiter limiter, BiFunction<String, Throwable, CloudException> classify) {
-    this(limiter, classify, System::nanoTime);
+  public LimitedCalls(
+      RateLimiter limiter, int inFlight, BiFunction<String, Throwable, CloudException> classify) {
+    this(limiter, Optional.of(new CallSlots(inFlight, limiter)), classify, System::nanoTime);
   }
 
   LimitedCalls(
       RateLimiter limiter,
+      Optional<CallSlots> slots,
       BiFunction<String, Throwable, CloudException> classify,
       LongSupplier nanoTime) {
     this.limiter = limiter;
     this.classify = classify;
+    this.slots = slots;
     this.nanoTime = nanoTime;
+  }
+
+  /**
+   * For calls that take no slot and ignore a pause: streams, waits for a task, and the calls of an
+   * {@link AccountProbe}, for which other calls wait in their slots.
+   */
+  public LimitedCalls withoutSlots() {
+    return new LimitedCalls(limiter, Optional.empty(), classify, nanoTime);
   }
 
   /**
@@ -137,6 +154,7 @@ public final class LimitedCalls {
         return ((CloudException) failure).failure().retryAfter().isEmpty();
       }
       return CloudException.is(failure, Category.UNKNOWN_OUTCOME)
+          && ((CloudException) failure).failure().retryAfter().isEmpty()
           && repetition != Repetition.MAKES_ANOTHER
           && nanoTime.getAsLong() - begun < TIMED_OUT.toNanos();
     }
@@ -150,12 +168,58 @@ public final class LimitedCalls {
    */
   public <R> Uni<R> call(
       Account account, CallClass callClass, String action, Supplier<Uni<R>> call) {
-    return limit(account, callClass, action, call)
-        .withContext(
-            (limited, context) ->
-                limited
-                    .onFailure(CloudException.class)
-                    .invoke(failure -> note(CallNotes.in(context), action, failure)));
+    return Uni.createFrom()
+        .context(
+            context -> {
+              Optional<CallSlots.Load> load = slots.map(all -> all.of(account));
+              load.ifPresent(LimitedCalls::rejectDuringPause);
+              Supplier<Uni<R>> send = () -> send(context, account, callClass, action, call);
+              return limiter
+                  .acquire(account, callClass, Urgency.in(context))
+                  .chain(
+                      () ->
+                          load.isEmpty()
+                              ? send.get()
+                              : load.get()
+                                  .inSlot(
+                                      Rank.find(context).orElse(Rank.COMMON),
+                                      () -> track(load.get(), send)))
+                  .onFailure()
+                  .transform(failure -> classify.apply(action, failure));
+            });
+  }
+
+  /**
+   * A call does not wait for the end of a pause. What its operation has read, such as the owner of
+   * a resource, would be outdated by then.
+   */
+  private static void rejectDuringPause(CallSlots.Load load) {
+    Optional<Duration> pause = load.findPause();
+    if (pause.isPresent()) {
+      throw new CloudException(
+          new CloudFailure(
+              Category.THROTTLED,
+              "",
+              "A call to the cloud has timed out, so the provider pauses its calls for up to two minutes. If this continues, check the cloud's API or raise the provider's call-timeout setting",
+              pause),
+          null);
+    }
+  }
+
+  private static <R> Uni<R> track(CallSlots.Load load, Supplier<Uni<R>> send) {
+    rejectDuringPause(load);
+    long number = load.start();
+    return send.get()
+        .invoke(() -> load.answered(number))
+        .onFailure(CloudException.class)
+        .invoke(
+            failure -> {
+              if (failure.isTimeout()) {
+                load.timedOut(number);
+              } else if (failure.hasResponse()) {
+                load.answered(number);
+              }
+            });
   }
 
   private static void note(CallNotes notes, String action, CloudException failure) {
@@ -165,18 +229,11 @@ public final class LimitedCalls {
     }
   }
 
-  private <R> Uni<R> limit(
-      Account account, CallClass callClass, String action, Supplier<Uni<R>> call) {
-    return Uni.createFrom()
-        .context(
-            context ->
-                limiter
-                    .acquire(account, callClass, Urgency.in(context))
-                    .call(
-                        () ->
-                            AccountPin.check(context, account)
-                                .onFailure()
-                                .transform(failure -> neverAbsence(action, failure))))
+  private <R> Uni<R> send(
+      Context context, Account account, CallClass callClass, String action, Supplier<Uni<R>> call) {
+    return AccountPin.check(context, account)
+        .onFailure()
+        .transform(failure -> neverAbsence(action, failure))
         .flatMap(permitted -> Traces.get().call(action, call.get()))
         .onFailure()
         .transform(
@@ -188,7 +245,10 @@ public final class LimitedCalls {
               if (classified.failure().category() == Category.THROTTLED) {
                 limiter.throttled(account, callClass, classified.failure().retryAfter());
               }
-              return classified;
+              note(CallNotes.in(context), action, classified);
+              return classified.isTimeout()
+                  ? classified.retryingAfter(CallSlots.FIRST_PAUSE)
+                  : classified;
             });
   }
 

@@ -160,6 +160,14 @@ public final class RateLimiter {
                                             : permission.get())));
   }
 
+  Uni<Void> permitted() {
+    return Uni.createFrom().deferred(permission::get);
+  }
+
+  long millis() {
+    return clock.millis();
+  }
+
   /** How long no call may be made; empty when calls are allowed. */
   private Optional<Duration> closed(Key key) {
     Instant until = closedUntil.get(key);

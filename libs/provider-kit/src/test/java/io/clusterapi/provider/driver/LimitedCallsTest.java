@@ -34,7 +34,8 @@ class LimitedCallsTest {
   private final RateLimiter limiter = new RateLimiter(pauses, Clock.systemUTC());
   private long now;
   private final LimitedCalls calls =
-      new LimitedCalls(limiter, (action, failure) -> (CloudException) failure, () -> now);
+      new LimitedCalls(
+          limiter, Optional.empty(), (action, failure) -> (CloudException) failure, () -> now);
 
   /** The cloud's answers in order; after them it answers {@code done}. */
   private final Deque<CloudException> answers = new ArrayDeque<>();

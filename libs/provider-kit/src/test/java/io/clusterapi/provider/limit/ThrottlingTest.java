@@ -58,6 +58,7 @@ class ThrottlingTest {
     Clock clock = Clock.systemUTC();
     return new LimitedCalls(
         lifted ? RateLimiter.lifted(scheduler, clock) : new RateLimiter(scheduler, clock),
+        64,
         (action, failure) ->
             new CloudException(
                 new CloudFailure(CloudFailure.Category.THROTTLED, "", action, Optional.empty()),

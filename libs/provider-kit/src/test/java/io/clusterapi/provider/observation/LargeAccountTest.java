@@ -39,7 +39,7 @@ class LargeAccountTest {
   private final PretendTime time = new PretendTime();
   private final RateLimiter limiter = new RateLimiter(time, time.clock());
   private final LimitedCalls calls =
-      new LimitedCalls(limiter, (action, failure) -> (CloudException) failure);
+      new LimitedCalls(limiter, 64, (action, failure) -> (CloudException) failure);
 
   /** The cluster of each call. */
   private final List<String> asked = new ArrayList<>();

@@ -36,6 +36,8 @@ public final class ArmCalls {
   static final CallClass WRITE = new CallClass("write", 10, 200);
   static final CallClass DELETE = new CallClass("delete", 10, 200);
 
+  private static final int CALLS_IN_FLIGHT = 32;
+
   private final AzureHttp http;
   private final AzureSettings settings;
   private final Tokens tokens;
@@ -52,7 +54,7 @@ public final class ArmCalls {
     this.http = http;
     this.settings = settings;
     this.tokens = tokens;
-    this.calls = new LimitedCalls(limiter, AzureFailures::of);
+    this.calls = new LimitedCalls(limiter, CALLS_IN_FLIGHT, AzureFailures::of);
   }
 
   /** The cloud of an account; the account's scope is {@code environment/subscription}. */

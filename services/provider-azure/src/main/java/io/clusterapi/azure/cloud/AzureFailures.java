@@ -89,11 +89,14 @@ public final class AzureFailures {
           arm.receipt(),
           arm);
     }
-    return exception(
-        Category.UNKNOWN_OUTCOME,
-        "",
-        "%s got no answer from Azure%s; the provider checks the result before it tries again"
-            .formatted(action, PlainWords.inBrackets(failure)));
+    return new CloudException(
+        new CloudFailure(
+            Category.UNKNOWN_OUTCOME,
+            "",
+            "%s got no answer from Azure%s; the provider checks the result before it tries again"
+                .formatted(action, PlainWords.inBrackets(failure)),
+            Optional.empty()),
+        failure);
   }
 
   /**

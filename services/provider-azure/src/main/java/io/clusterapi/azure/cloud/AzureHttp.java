@@ -9,6 +9,7 @@ import io.clusterapi.http.outbound.HttpClients;
 import io.clusterapi.http.outbound.OutboundClient;
 import io.clusterapi.loop.operation.Receipt;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.provider.driver.CloudCallLog;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -22,13 +23,15 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/** Sends requests to Azure over one connection pool and logs nothing of them. */
+/** Sends requests to Azure over one connection pool. */
 public final class AzureHttp implements AutoCloseable {
   /**
    * Azure's answers contain two signed operation addresses of some 4 KB each. By default Vert.x
    * refuses answers with more than 8 KB of headers.
    */
   private static final int MOST_HEADERS = 64 * 1024;
+
+  private static final String[] REQUEST_IDS = {"x-ms-request-id", "x-ms-correlation-request-id"};
 
   private final OutboundClient client;
   private final Duration timeout;
@@ -80,8 +83,9 @@ public final class AzureHttp implements AutoCloseable {
 
   private Uni<WholeAnswer> exchange(RequestOptions options, String body) {
     Buffer content = body == null ? null : Buffer.buffer(body);
-    return Uni.createFrom()
-        .completionStage(() -> client.send(options, content).toCompletionStage());
+    String action =
+        options.getMethod() + " " + options.getHost() + options.getURI().split("\\?", 2)[0];
+    return CloudCallLog.recordHttp(action, () -> client.send(options, content), REQUEST_IDS);
   }
 
   /** Reads the end of a blob at a signed address. Its failures do not contain the address. */
@@ -146,11 +150,7 @@ public final class AzureHttp implements AutoCloseable {
             ? body.path("error_description").asText()
             : error.path("message").asText("no message");
     return new ArmFailure(
-        Receipt.of(
-            answer.code(),
-            answer.response()::getHeader,
-            "x-ms-request-id",
-            "x-ms-correlation-request-id"),
+        Receipt.of(answer.code(), answer.response()::getHeader, REQUEST_IDS),
         code,
         message,
         error.at("/details/0/target").asText(),

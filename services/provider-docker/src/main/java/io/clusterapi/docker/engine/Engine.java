@@ -3,7 +3,9 @@ package io.clusterapi.docker.engine;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.docker.engine.EngineHttp.Answer;
 import io.clusterapi.docker.engine.EngineHttp.Request;
+import io.clusterapi.loop.operation.Receipt;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.provider.driver.CloudCallLog;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.LimitedCalls;
 import io.clusterapi.provider.limit.CallClass;
@@ -40,6 +42,8 @@ public final class Engine implements AutoCloseable {
   /** An engine sends nothing while it unpacks a large layer. */
   private static final Duration SILENT_PULL = Duration.ofMinutes(10);
 
+  private static final int CALLS_IN_FLIGHT = 16;
+
   private final EngineHttp http = new EngineHttp();
   private final Supplier<String> host;
   private final Duration timeout;
@@ -54,7 +58,9 @@ public final class Engine implements AutoCloseable {
     this.timeout = timeout;
     this.calls =
         new LimitedCalls(
-            limiter, (action, failure) -> EngineFailures.classify(host.get(), action, failure));
+            limiter,
+            CALLS_IN_FLIGHT,
+            (action, failure) -> EngineFailures.classify(host.get(), action, failure));
   }
 
   /** The engine's address in the form of {@code DOCKER_HOST}. */
@@ -64,7 +70,9 @@ public final class Engine implements AutoCloseable {
 
   /** The engine's description of itself and its host. */
   public Uni<JsonNode> readInfo() {
-    return json("describe its host", Request.of("GET", "/info"));
+    return call(
+            calls.withoutSlots(), "describe its host", Request.of("GET", "/info"), timeout, null)
+        .map(Engine::json);
   }
 
   /** The address at which the ports that the engine publishes answer. */
@@ -193,6 +201,7 @@ public final class Engine implements AutoCloseable {
     // The engine answers 200 at once, and reports a failure in the stream of its progress.
     AtomicReference<String> error = new AtomicReference<>();
     return call(
+            calls.withoutSlots(),
             action,
             Request.of("POST", "/images/create?fromImage=" + encode(image)),
             SILENT_PULL,
@@ -219,6 +228,7 @@ public final class Engine implements AutoCloseable {
    */
   public Uni<Void> followEvents(Consumer<JsonNode> events) {
     return call(
+            calls.withoutSlots(),
             "follow events",
             Request.of("GET", "/events?" + filter("type", "container")),
             Duration.ZERO,
@@ -237,22 +247,32 @@ public final class Engine implements AutoCloseable {
   }
 
   private Uni<JsonNode> json(String action, Request request) {
-    return call(action, request)
-        .map(answer -> tree(new String(answer.body(), StandardCharsets.UTF_8)));
+    return call(action, request).map(Engine::json);
+  }
+
+  private static JsonNode json(Answer answer) {
+    return tree(new String(answer.body(), StandardCharsets.UTF_8));
   }
 
   private Uni<Answer> call(String action, Request request) {
-    return call(action, request, timeout, null);
+    return call(calls, action, request, timeout, null);
   }
 
   private Uni<Answer> call(
-      String action, Request request, Duration silence, Consumer<String> lines) {
-    return calls.call(
+      LimitedCalls limited,
+      String action,
+      Request request,
+      Duration silence,
+      Consumer<String> lines) {
+    return limited.call(
         ACCOUNT,
         CALLS,
         action,
         () ->
-            http.send(address(), request, silence, lines)
+            CloudCallLog.record(
+                    action,
+                    http.send(address(), request, silence, lines),
+                    answer -> new Receipt(answer.status(), Map.of()))
                 .invoke(
                     answer -> {
                       // 304: the container runs already.

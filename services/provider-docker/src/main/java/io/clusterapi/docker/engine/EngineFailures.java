@@ -82,9 +82,13 @@ public final class EngineFailures {
                   + " this user to use it, or set capi.docker.host")
               .formatted(host, PlainWords.of(failure)));
     }
-    return of(
-        Category.UNKNOWN_OUTCOME,
-        "The container engine did not answer the call to %s: %s"
-            .formatted(action, PlainWords.of(failure)));
+    return new CloudException(
+        new CloudFailure(
+            Category.UNKNOWN_OUTCOME,
+            "",
+            "The container engine did not answer the call to %s: %s"
+                .formatted(action, PlainWords.of(failure)),
+            Optional.empty()),
+        failure);
   }
 }

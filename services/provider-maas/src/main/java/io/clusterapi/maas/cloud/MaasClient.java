@@ -8,6 +8,7 @@ import io.clusterapi.http.outbound.OutboundClient;
 import io.clusterapi.loop.credential.Logins;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.provider.driver.AccountIdentity;
+import io.clusterapi.provider.driver.CloudCallLog;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.LimitedCalls;
@@ -34,6 +35,9 @@ public final class MaasClient implements AutoCloseable {
   static final CallClass READ = new CallClass("read", 20, 100);
   static final CallClass WRITE = new CallClass("write", 10, 50);
 
+  /** One MAAS process serves four requests at a time. */
+  private static final int CALLS_IN_FLIGHT = 4;
+
   private final MaasSettings settings;
   private final Clock clock;
   private final Logins logins;
@@ -50,12 +54,12 @@ public final class MaasClient implements AutoCloseable {
     this.logins = logins;
     this.settings = settings;
     this.clock = clock;
-    this.calls = new LimitedCalls(limiter, MaasFailures::of);
+    this.calls = new LimitedCalls(limiter, CALLS_IN_FLIGHT, MaasFailures::of);
     this.http =
         outbound.create(
             vertx,
             new HttpClientOptions().setConnectTimeout(5_000).setKeepAlive(true),
-            new PoolOptions().setHttp1MaxSize(16));
+            new PoolOptions().setHttp1MaxSize(CALLS_IN_FLIGHT));
   }
 
   Uni<JsonNode> get(Account account, String action, String path, Form query) {
@@ -117,11 +121,10 @@ public final class MaasClient implements AutoCloseable {
     return logins.call(
         key.at(endpoint.toString()),
         () ->
-            Uni.createFrom()
-                .completionStage(
-                    () ->
-                        http.send(request(endpoint, key, method, path), content(body))
-                            .toCompletionStage())
+            CloudCallLog.recordHttp(
+                    action,
+                    () -> http.send(request(endpoint, key, method, path), content(body)),
+                    "MAAS-trace-id")
                 .map(answer -> read(action, answer)),
         MaasFailures::findRefusal);
   }

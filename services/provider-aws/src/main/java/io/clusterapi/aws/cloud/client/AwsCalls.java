@@ -61,13 +61,15 @@ public final class AwsCalls {
    */
   public record Kind(CallClass limit, Repetition repetition) {}
 
+  private static final int CALLS_IN_FLIGHT = 64;
+
   private final AwsClients clients;
   private final LimitedCalls limited;
   private final RateLimiter limiter;
 
   public AwsCalls(AwsClients clients, RateLimiter limiter) {
     this.clients = clients;
-    this.limited = new LimitedCalls(limiter, AwsFailures::of);
+    this.limited = new LimitedCalls(limiter, CALLS_IN_FLIGHT, AwsFailures::of);
     this.limiter = limiter;
   }
 
@@ -225,12 +227,23 @@ public final class AwsCalls {
 
   /** The number of the AWS account to which the credentials belong. */
   public Uni<String> accountId(Account account) {
-    return call(
+    return inRegion(
             account,
-            AwsBuckets.TOKENS,
-            READ,
-            "GetCallerIdentity",
-            () -> clients.tokens(account).getCallerIdentity())
+            () ->
+                limited
+                    .withoutSlots()
+                    .call(
+                        account,
+                        AwsBuckets.TOKENS,
+                        Repetition.READS,
+                        "GetCallerIdentity",
+                        () ->
+                            clients.call(
+                                account,
+                                () ->
+                                    Uni.createFrom()
+                                        .completionStage(
+                                            () -> clients.tokens(account).getCallerIdentity()))))
         .map(identity -> identity.account());
   }
 
@@ -259,12 +272,14 @@ public final class AwsCalls {
     return inRegion(
         account,
         () ->
-            limited.call(
-                account,
-                limit,
-                Repetition.READS,
-                action,
-                () -> clients.prepare(account).map(ready -> signature.get())));
+            limited
+                .withoutSlots()
+                .call(
+                    account,
+                    limit,
+                    Repetition.READS,
+                    action,
+                    () -> clients.prepare(account).map(ready -> signature.get())));
   }
 
   public AwsSettings settings() {

@@ -200,6 +200,7 @@ public final class AwsClients implements AutoCloseable {
             ClientOverrideConfiguration.builder()
                 .retryStrategy(AwsRetryStrategy.doNotRetry())
                 .addExecutionInterceptor(AwsPages.INTERCEPTOR)
+                .addExecutionInterceptor(new CallLogInterceptor())
                 .apiCallTimeout(settings.callTimeout())
                 .build());
     own.or(settings::endpoint).ifPresent(builder::endpointOverride);

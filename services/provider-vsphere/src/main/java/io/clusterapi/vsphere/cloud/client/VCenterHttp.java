@@ -3,6 +3,7 @@ package io.clusterapi.vsphere.cloud.client;
 import io.clusterapi.http.WholeAnswer;
 import io.clusterapi.http.outbound.HttpClients;
 import io.clusterapi.http.outbound.OutboundClient;
+import io.clusterapi.provider.driver.CloudCallLog;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -47,12 +48,10 @@ final class VCenterHttp implements AutoCloseable {
     RequestOptions request =
         client.prepare(method, address.resolve(path)).setTimeout(timeout.toMillis());
     headers.forEach(request::putHeader);
-    return Uni.createFrom()
-        .completionStage(
-            () ->
-                client
-                    .send(request, body.isEmpty() ? null : Buffer.buffer(body))
-                    .toCompletionStage());
+    Buffer content = body.isEmpty() ? null : Buffer.buffer(body);
+    // The ID is part of the action, so that a call without a response has it too.
+    String action = Xml.describe(body).orElse(method + " " + path) + " at " + address.getHost();
+    return CloudCallLog.recordHttp(action, () -> client.send(request, content));
   }
 
   @Override

@@ -28,6 +28,8 @@ public final class VSphereCalls implements AutoCloseable {
   /** vCenter runs some 8 clones per host at once and queues the rest. */
   public static final CallClass CLONE = new CallClass("clone", 4, 16);
 
+  private static final int CALLS_IN_FLIGHT = 16;
+
   private final LimitedCalls limited;
   private final VCenters vcenters;
   private final Credentials credentials;
@@ -40,8 +42,8 @@ public final class VSphereCalls implements AutoCloseable {
       KeptCredentials kept,
       RateLimiter limiter,
       ScheduledExecutorService scheduler) {
-    this.limited = new LimitedCalls(limiter, VSphereFailures::of);
     this.credentials = credentials;
+    this.limited = new LimitedCalls(limiter, CALLS_IN_FLIGHT, VSphereFailures::of);
     this.vcenters =
         new VCenters(
             account ->
@@ -92,8 +94,13 @@ public final class VSphereCalls implements AutoCloseable {
         .map(answer -> answer.child("returnval").orElseThrow().reference())
         .flatMap(
             task ->
-                limited.call(
-                    account, READ, method + " " + what, () -> vcenters.tasks(account).ended(task)));
+                limited
+                    .withoutSlots()
+                    .call(
+                        account,
+                        READ,
+                        method + " " + what,
+                        () -> vcenters.tasks(account).ended(task)));
   }
 
   /** The description of vCenter's API. Fails when vCenter is unreachable or refuses the login. */

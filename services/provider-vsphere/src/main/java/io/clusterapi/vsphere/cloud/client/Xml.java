@@ -1,7 +1,14 @@
 package io.clusterapi.vsphere.cloud.client;
 
+import java.util.Optional;
+import java.util.regex.Pattern;
+
 /** Writes the arguments of a call, in the order of the schema. */
 public final class Xml {
+  private static final Pattern CALL =
+      Pattern.compile(
+          "(?:<operationID>([\\w-]+)</operationID></soapenv:Header>)?<soapenv:Body><(\\w+)");
+
   private final StringBuilder out = new StringBuilder();
   private ApiVersion version = ApiVersion.OLDEST;
 
@@ -112,6 +119,14 @@ public final class Xml {
     String start = "<" + method + " xmlns=\"" + namespace + "\">";
     String object = new Xml().reference("_this", self).out.toString();
     return prefix + start + object + out + "</" + method + "></soapenv:Body></soapenv:Envelope>";
+  }
+
+  /** The method and the operation ID of an envelope, without its arguments. */
+  static Optional<String> describe(String envelope) {
+    return CALL.matcher(envelope)
+        .results()
+        .findFirst()
+        .map(call -> call.group(2) + (call.group(1) == null ? "" : " opID=" + call.group(1)));
   }
 
   /** Shows none of the contents, which may include a password or user data. */
