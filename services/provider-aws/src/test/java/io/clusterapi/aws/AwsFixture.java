@@ -292,6 +292,16 @@ class AwsFixture implements PoolFixture {
   }
 
   @Override
+  public int callsInFlight() {
+    return 64;
+  }
+
+  @Override
+  public Optional<String> requestId() {
+    return Optional.of("request-id");
+  }
+
+  @Override
   public String hostPart() {
     return PartKinds.KEY_INSTANCE;
   }

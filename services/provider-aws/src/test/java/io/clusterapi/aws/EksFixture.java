@@ -249,4 +249,10 @@ class EksFixture extends AwsFixture {
   Cluster describe(ProviderRun run) {
     return eks(run).describeCluster(r -> r.name("default_demo")).join().cluster();
   }
+
+  /** Any access entry that admits the role will do. */
+  @Override
+  public boolean mayBeShared(String part) {
+    return part.startsWith("node-role-");
+  }
 }

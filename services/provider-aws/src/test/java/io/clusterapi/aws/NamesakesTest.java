@@ -9,13 +9,16 @@ import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSManagedControlPlane;
 import io.clusterapi.provider.contract.OnSimulator;
 import io.clusterapi.provider.contract.ProviderRun;
+import io.clusterapi.provider.contract.ReuseCases;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.PartOwner;
 import io.clusterapi.provider.part.PartRequest;
 import io.clusterapi.provider.part.PartState;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -54,6 +57,19 @@ class NamesakesTest extends OnSimulator<EksFixture> {
 
     assertThat(second.surroundings().judge().left()).isEmpty();
     second.delete();
+  }
+
+  @Test
+  void theNextClassicLoadBalancerOfThatNameIsNotHarmed() {
+    try (AwsFixture withClassic =
+        new AwsFixture() {
+          @Override
+          public List<HasMetadata> declared() {
+            return List.of(classic(), template());
+          }
+        }) {
+      ReuseCases.withMachines(withClassic);
+    }
   }
 
   @Test

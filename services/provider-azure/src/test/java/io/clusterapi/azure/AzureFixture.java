@@ -387,6 +387,16 @@ public class AzureFixture implements PoolFixture {
   }
 
   @Override
+  public int callsInFlight() {
+    return 32;
+  }
+
+  @Override
+  public Optional<String> requestId() {
+    return Optional.of("x-ms-request-id");
+  }
+
+  @Override
   public String hostPart() {
     return PartKeys.KEY_MACHINE;
   }

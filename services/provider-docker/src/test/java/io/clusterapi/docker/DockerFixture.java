@@ -244,6 +244,11 @@ final class DockerFixture implements PoolFixture {
   }
 
   @Override
+  public int callsInFlight() {
+    return 16;
+  }
+
+  @Override
   public String hostPart() {
     return PartKinds.CONTAINER;
   }

@@ -301,6 +301,16 @@ class VSphereFixture implements ProviderFixture {
   }
 
   @Override
+  public int callsInFlight() {
+    return 16;
+  }
+
+  @Override
+  public Optional<String> requestId() {
+    return Optional.of("opID");
+  }
+
+  @Override
   public String hostPart() {
     return PartKinds.KEY_MACHINE;
   }

@@ -1,5 +1,6 @@
 package io.clusterapi.provider.contract;
 
+import io.clusterapi.provider.limit.SteadyClock;
 import java.time.Clock;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -22,8 +23,11 @@ final class ImpatientScheduler extends ScheduledThreadPoolExecutor {
         });
   }
 
-  Clock clock() {
-    return time.clock();
+  /** Advances with the pauses, and with the time of a run. */
+  Clock clock(Clock run) {
+    long origin = time.clock().millis() + run.millis();
+    return new SteadyClock(
+        run, () -> TimeUnit.MILLISECONDS.toNanos(time.clock().millis() + run.millis() - origin));
   }
 
   @Override

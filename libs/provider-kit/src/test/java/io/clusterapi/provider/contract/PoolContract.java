@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The daily cases of a provider with pools. */
@@ -53,6 +54,12 @@ public abstract class PoolContract<F extends PoolFixture> extends PoolCases<F> {
     run.snapshot().store(new Effect.Remember(object, present));
     pool.delete();
     run.delete();
+  }
+
+  @Tag("ci")
+  @Test
+  void theNextPoolOfTheSameNameIsNotHarmed() {
+    ReuseCases.withPool(fixture, cloud);
   }
 
   @Test

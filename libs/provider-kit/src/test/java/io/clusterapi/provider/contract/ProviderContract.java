@@ -95,6 +95,29 @@ public abstract class ProviderContract {
     NeighborCases.theSecondIsDeleted(fixture);
   }
 
+  @Tag("ci")
+  @Test
+  void ownershipIsProvedAgainSoThatTheNextUserOfANameOrServerIsNotHarmed() {
+    ReuseCases.withMachines(fixture);
+  }
+
+  @Tag("ci")
+  @TestFactory
+  List<DynamicTest> aSlowCloudGetsFewerCalls() {
+    return oncePerClient(() -> CallCases.aSlowCloudGetsFewerCalls(cases.run(fixture.declared())));
+  }
+
+  @Tag("ci")
+  @TestFactory
+  List<DynamicTest> everyCallIsLoggedWithoutASecret() {
+    return oncePerClient(() -> CallCases.everyCallIsLoggedWithoutASecret(fixture));
+  }
+
+  /** All fixtures of a provider have the same client. */
+  private List<DynamicTest> oncePerClient(Runnable test) {
+    return turns == 1 ? withMachines(test) : List.of();
+  }
+
   @TestFactory
   List<DynamicTest> aRefusedCredentialIsTriedTooSeldomToLockItsAccount() {
     return forEachLogin(LoginCases::aRefusedCredentialIsTriedSeldom);

@@ -138,6 +138,21 @@ public interface ProviderFixture extends AutoCloseable {
     return 1;
   }
 
+  /** Whether a cluster may use the resource of this part although another cluster owns it. */
+  default boolean mayBeShared(String part) {
+    return false;
+  }
+
+  /** The most calls that an account may get at the same time. */
+  default int callsInFlight() {
+    return 4;
+  }
+
+  /** The name of the request ID in the log; empty if successful responses have none. */
+  default Optional<String> requestId() {
+    return Optional.empty();
+  }
+
   /** Creates in a new cloud the user's own resources that the declared objects name. */
   default void furnish(Simulator simulator) {}
 

@@ -47,13 +47,13 @@ public final class ProviderRun {
   private final String name;
   private final ProviderFixture fixture;
   private final Variant variant;
-  private final PretendTime time = new PretendTime();
+  final PretendTime time = new PretendTime();
   private final Surroundings around;
   private final ProviderCluster snapshot;
   private final Declaring declaring;
   private final Hosts hosts;
   private final StrictSteps steps;
-  private ProviderProcess process;
+  ProviderProcess process;
 
   /** Operations that a broken provider does not resume after a restart. */
   private final Set<String> forgotten = new HashSet<>();

@@ -82,7 +82,7 @@ public final class SimulatedCloud implements AutoCloseable {
     Surroundings around =
         new Surroundings(
             simulator,
-            new RateLimiter(scheduler, scheduler.clock()),
+            new RateLimiter(scheduler, scheduler.clock(clock)),
             secrets,
             credentials,
             blocking,

@@ -263,6 +263,11 @@ public class AksFixture extends AzureFixture implements ManagedFixture {
   }
 
   @Override
+  public boolean mayBeShared(String part) {
+    return part.startsWith("group/") || part.startsWith("network/");
+  }
+
+  @Override
   public Optional<String> mark(LedgerEntry entry) {
     if (entry.tags().containsKey(AzureTags.PART)) {
       return super.mark(entry);
