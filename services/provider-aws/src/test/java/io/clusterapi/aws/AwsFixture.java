@@ -105,16 +105,10 @@ class AwsFixture implements PoolFixture {
     if (!address(simulator).equals(endpoint)) {
       close();
       endpoint = address(simulator);
+      Optional<URI> none = Optional.empty();
       clients =
           new AwsClients(
-              new AwsSettings(
-                  Optional.of(endpoint),
-                  Optional.empty(),
-                  Optional.empty(),
-                  Optional.empty(),
-                  Optional.empty(),
-                  Optional.empty(),
-                  CALL_TIMEOUT),
+              new AwsSettings(Optional.of(endpoint), none, none, none, none, none, CALL_TIMEOUT),
               this::resolve,
               identities,
               known.restart(),

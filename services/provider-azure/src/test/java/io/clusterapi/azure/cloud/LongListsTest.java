@@ -2,6 +2,7 @@ package io.clusterapi.azure.cloud;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.azure.cloud.ArmObserver.LongLists;
 import org.junit.jupiter.api.Test;
 
 class LongListsTest {
