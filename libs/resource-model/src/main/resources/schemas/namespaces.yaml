@@ -1,5 +1,5 @@
 type: object
-description: Scope of names.
+description: Provides a scope for the names of objects.
 properties:
   apiVersion: {type: string}
   kind: {type: string}
@@ -9,12 +9,12 @@ properties:
     properties:
       finalizers:
         type: array
-        description: While any is present a deleted namespace stays.
+        description: A deleted namespace remains until all its finalizers are removed.
         items: {type: string}
   status:
     type: object
     properties:
-      phase: {type: string, enum: [Active, Terminating], description: Where the namespace is in its life.}
+      phase: {type: string, enum: [Active, Terminating], description: Lifecycle phase of the namespace.}
       conditions:
         type: array
         items: {type: object, x-kubernetes-preserve-unknown-fields: true}

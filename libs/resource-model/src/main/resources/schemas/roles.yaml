@@ -1,5 +1,5 @@
 type: object
-description: A set of rights in one namespace. A RoleBinding grants them.
+description: A set of permissions in one namespace. A RoleBinding grants them.
 properties:
   apiVersion: {type: string}
   kind: {type: string}

@@ -4,7 +4,7 @@ properties:
   apiVersion: {type: string}
   kind: {type: string}
   metadata: {type: object}
-  type: {type: string, default: Opaque, description: What the data is. Immutable.}
+  type: {type: string, default: Opaque, description: Type of the data. Immutable.}
   immutable: {type: boolean, description: True forbids every later change of the data.}
   data:
     type: object

@@ -66,7 +66,7 @@ public final class Owner implements Comparable<Owner> {
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
-                    "this build has no service %s; it has %s".formatted(name, values())));
+                    "unknown service %s; this build has %s".formatted(name, values())));
   }
 
   /** The name in settings, such as {@code machine} or {@code aws}. */

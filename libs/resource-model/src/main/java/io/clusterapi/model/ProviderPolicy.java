@@ -74,7 +74,7 @@ public final class ProviderPolicy {
                 new ArrayList<>(),
                 new ArrayList<>());
         if (features.put(words.get(0).replaceAll("[\\[\\]?]", ""), feature) != null) {
-          throw new IllegalArgumentException("The policy has a feature twice: " + line);
+          throw new IllegalArgumentException("The policy lists a feature twice: " + line);
         }
       } else if (feature != null && line.startsWith("> ")) {
         feature.notes().add(line.substring(2));
@@ -88,7 +88,8 @@ public final class ProviderPolicy {
                     words.size() > 2 ? words.get(2) : "",
                     commented.length > 1 ? commented[1] : ""));
       } else {
-        throw new IllegalArgumentException("This line is no right of a feature: " + line);
+        throw new IllegalArgumentException(
+            "This line does not define a permission of a feature: " + line);
       }
     }
   }

@@ -38,7 +38,7 @@ public final class UnservedKinds {
                   new Family(
                       "vmware\\." + GROUPS + "[a-z]{1,63}",
                       "the supervisor mode of vSphere",
-                      "use the kinds of " + Groups.INFRASTRUCTURE)))
+                      "use the kinds in the API group " + Groups.INFRASTRUCTURE)))
           .toList();
 
   private UnservedKinds() {}

@@ -117,6 +117,6 @@ public final class UsedSecrets {
 
   private static Kind kind(String group, String name) {
     return Kinds.find(group, name)
-        .orElseThrow(() -> new IllegalStateException(name + " is no kind"));
+        .orElseThrow(() -> new IllegalStateException(name + " is not a known kind"));
   }
 }

@@ -64,7 +64,7 @@ class AddonAndCoreRulesTest {
                 valid("HelmReleaseProxy"), with("HelmReleaseProxy", "spec.chartName", "other")))
         .singleElement()
         .asString()
-        .contains("follows the HelmChartProxy");
+        .contains("is managed by the HelmChartProxy");
   }
 
   @Test
@@ -113,7 +113,7 @@ class AddonAndCoreRulesTest {
   @Test
   void aConfigMapsKeysAreNotInBothParts() {
     assertThat(refusals(with("ConfigMap", "binaryData", "{key: b2s=}")))
-        .containsExactly("binaryData[key]: Invalid value: data has the same key");
+        .containsExactly("binaryData[key]: Invalid value: the same key also exists in data");
     assertThat(refusals(with("ConfigMap", "data", "{key: 5}")))
         .containsExactly("data[key]: Invalid value: must be a string, found an integer");
   }

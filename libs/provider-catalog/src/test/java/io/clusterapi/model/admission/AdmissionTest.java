@@ -147,10 +147,10 @@ class AdmissionTest {
   @Test
   void onlyNamespacedKindsNeedANamespace() {
     assertThat(refusals(with("Cluster", "metadata.namespace", null)))
-        .containsExactly("metadata.namespace: Required value: Cluster lives in a namespace");
+        .containsExactly("metadata.namespace: Required value: Cluster is a namespaced kind");
     assertThat(refusals(with("AWSClusterRoleIdentity", "metadata.namespace", "default")))
         .containsExactly(
-            "metadata.namespace: Forbidden: AWSClusterRoleIdentity lives outside namespaces");
+            "metadata.namespace: Forbidden: AWSClusterRoleIdentity is cluster-scoped");
   }
 
   @Test

@@ -26,9 +26,10 @@ class ClusterAndMachineRulesTest {
             + " must be at least 0",
         "workers: {machineDeployments: [{class: a, name: b, replicas: 1, metadata: {annotations:"
             + " {cluster.x-k8s.io/cluster-api-autoscaler-node-group-min-size: '1'}}}]} |"
-            + " spec.topology.workers.machineDeployments[0].replicas: Forbidden: must be left out"
-            + " beside the annotation cluster.x-k8s.io/cluster-api-autoscaler-node-group-min-size:"
-            + " the autoscaler decides",
+            + " spec.topology.workers.machineDeployments[0].replicas: Forbidden: cannot be set"
+            + " together with the annotation"
+            + " cluster.x-k8s.io/cluster-api-autoscaler-node-group-min-size:"
+            + " the autoscaler manages the replicas",
       })
   void aTopologyIsRefusedWithItsField(String field, String refusal) {
     ObjectNode cluster = with("Cluster", "spec.topology", "{classRef: {name: c}, version: 1.33.1}");

@@ -71,7 +71,7 @@ class ControlPlaneRulesTest {
     assertThat(refusals(with(KCP, "spec.replicas", "2")))
         .containsExactly(
             "spec.replicas: Invalid value: 2: must be odd while etcd runs on the control plane: an"
-                + " even number survives no more failures than one less");
+                + " even number of members adds no failure tolerance");
   }
 
   @ParameterizedTest
@@ -137,7 +137,7 @@ class ControlPlaneRulesTest {
     assertThat(refusals(valid(KCP), with(KCP, CLUSTER + ".dns.imageTag", "v1.11.3")))
         .singleElement()
         .asString()
-        .contains("CoreDNS cannot go back from v1.12.0");
+        .contains("CoreDNS cannot be downgraded from v1.12.0");
     ObjectNode skipped = with(KCP, CLUSTER + ".dns.imageTag", "v1.11.3");
     skipped =
         with(skipped, "metadata.annotations", "{controlplane.cluster.x-k8s.io/skip-coredns: ''}");

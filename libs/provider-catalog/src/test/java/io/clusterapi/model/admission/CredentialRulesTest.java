@@ -35,8 +35,8 @@ class CredentialRulesTest {
       Trust      | clusterName: a, targets: [EtcdCA]                      | spec.targets
       Trust      | clusterName: b, targets: [ClusterCA]                   | spec.clusterName
       Switch     | clusterName: a, targets: [ClusterCA], advanceTo: Trust | set Undo
-      Retire     | clusterName: a, targets: [ClusterCA], advanceTo: Undo  | the old keys are erased
-      SwitchBack | clusterName: a, targets: [ClusterCA], advanceTo: Retire | must stay Undo
+      Retire     | clusterName: a, targets: [ClusterCA], advanceTo: Undo  | the old keys have been erased
+      SwitchBack | clusterName: a, targets: [ClusterCA], advanceTo: Retire | must remain Undo
       """)
   void aRotationKeepsItsTargetsAndItsDirection(String phase, String spec, String refusal) {
     ObjectNode stored = admit(CredentialRotation.class, ROTATION, null);

@@ -208,8 +208,8 @@ class GoValuesTest {
           """
           MachineDeployment | spec.template.spec.nodeDrainTimeout | 1d          | without days, such as 24h
           MachineDeployment | spec.template.spec.nodeDrainTimeout | 9999999h    | at most 292 years
-          MachineDeployment | spec.progressDeadlineSeconds        | 4294967296  | an integer of 32 bits
-          MachineDeployment | spec.revisionHistoryLimit           | ten         | an integer of 32 bits
+          MachineDeployment | spec.progressDeadlineSeconds        | 4294967296  | a 32-bit integer
+          MachineDeployment | spec.revisionHistoryLimit           | ten         | a 32-bit integer
           Cluster           | spec.topology.rolloutAfter          | 2031-03-04T02:00Z | a time such as
           KubeadmConfig     | spec.useExperimentalRetryJoin       | "'true'"    | true or false
           KubeadmConfig     | spec.clusterConfiguration.kubernetesVersion | 1.30 | a string

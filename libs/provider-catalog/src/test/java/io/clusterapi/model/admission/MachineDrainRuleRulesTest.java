@@ -34,7 +34,7 @@ class MachineDrainRuleRulesTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "drain: {behavior: Skip, order: 1} | spec.drain.order: Invalid value: 1: may only be given"
+        "drain: {behavior: Skip, order: 1} | spec.drain.order: Invalid value: 1: may only be set"
             + " with behavior Drain; behavior is Skip",
         "drain: {behavior: WaitCompleted, order: 0} | behavior is WaitCompleted",
         "drain: {behavior: Evict} | spec.drain.behavior: Unsupported value",

@@ -61,7 +61,7 @@ class MachineHealthCheckRulesTest {
         "remediation: {triggerIf: {unhealthyInRange: 3-5}} |"
             + " spec.remediation.triggerIf.unhealthyInRange",
         "checks: {unhealthyMachineConditions: [{type: Ready, status: 'False', timeoutSeconds: 1}]}"
-            + " | does not follow from this check"
+            + " | does not depend on this check"
       })
   void whatCannotWorkIsRefused(String field, String why) {
     String selector = field.startsWith("selector") ? "" : ", selector: {matchLabels: {a: b}}";

@@ -19,7 +19,7 @@ class MachinePoolRulesTest {
         "MachinePool | spec.template.spec.infrastructureRef.kind | AWSMachineTemplate | must not be a template",
         "MachinePool | spec.template.spec.bootstrap.configRef.kind | KubeadmConfigTemplate | must not be a template",
         "AWSMachinePoolTemplate | spec.template.spec.minSize | 2 | spec.template.spec.minSize: Invalid",
-        "AWSMachinePoolTemplate | spec.template.spec.providerID | a | it belongs to one pool",
+        "AWSMachinePoolTemplate | spec.template.spec.providerID | a | its value is specific to one pool",
         "AWSMachinePoolTemplate | spec.template.spec.awsLaunchTemplate.instanceMetadataOptions.instanceMetadataTags | enabled | EC2 starts no instance",
         "AzureMachinePoolTemplate | spec.template.spec.orchestrationMode | Flexible | spec.template.spec.orchestrationMode: Forbidden",
         "AWSMachinePool | spec.minSize | 2 | must be at most spec.maxSize, which is 1",
@@ -65,7 +65,7 @@ class MachinePoolRulesTest {
 
     assertThat(Objects.update(stored, Objects.with(stored, "spec.verbosity", "7")).warnings())
         .hasSize(warnings)
-        .allMatch(warning -> warning.startsWith("spec.verbosity does not reach the host"));
+        .allMatch(warning -> warning.startsWith("spec.verbosity has no effect on the instance"));
   }
 
   @Test

@@ -24,7 +24,7 @@ class SafeguardLabelsTest {
         .hasMessageContaining("metadata.labels[" + Protection.ANNOTATION + "]")
         .hasMessageContaining("use the annotation " + Protection.ANNOTATION + "=true");
     assertThatThrownBy(() -> admit(cluster("labels: " + PROTECTED), cluster("labels: {a: b}")))
-        .hasMessageContaining("a label protects nothing");
+        .hasMessageContaining("a label does not enable deletion protection");
 
     assertThat(admit(cluster("annotations: " + PROTECTED), null)).isEmpty();
     assertThat(admit(cluster("labels: " + PROTECTED + ", annotations: " + PROTECTED), null))
@@ -62,7 +62,7 @@ class SafeguardLabelsTest {
     assertThat(admit(cluster("labels: {" + Rollouts.POLICY + ": fleet}"), null))
         .singleElement()
         .asString()
-        .contains("a label names no RolloutPolicy");
+        .contains("a label does not assign a RolloutPolicy");
   }
 
   private static ObjectNode cluster(String metadata) {

@@ -366,13 +366,13 @@ class ConversionTest {
   void fieldsOfTheStoredVersionAreRefusedInTheOlderOne() {
     refused(
         "{kind: MachineDeployment, spec: {rollout: {after: x}}}",
-        "spec.rollout.after: unknown field in v1beta1; it exists in v1beta2, here it is spec.rolloutAfter");
+        "spec.rollout.after: unknown field in v1beta1; it exists in v1beta2, and in this version the field is spec.rolloutAfter");
     refused(
         "{kind: Machine, spec: {minReadySeconds: 3}}",
         "spec.minReadySeconds: unknown field in v1beta1; it exists in v1beta2: use apiVersion v1beta2");
     refused(
         "{kind: Cluster, spec: {infrastructureRef: {apiGroup: x, kind: K, name: n}}}",
-        "spec.infrastructureRef.apiGroup: unknown field in v1beta1; it exists in v1beta2, here it is part of spec.infrastructureRef.apiVersion");
+        "spec.infrastructureRef.apiGroup: unknown field in v1beta1; it exists in v1beta2, and in this version it is part of spec.infrastructureRef.apiVersion");
   }
 
   @Test

@@ -55,7 +55,7 @@ class ObjectSchemaTest {
         "{name: a, large: 99999999999999999999} | large: Invalid value: 99999999999999999999: must fit into 64 bits",
         "{name: a, share: 0.25} | share: Invalid value: 0.25: must be at least 0.5",
         "{name: a, on: 'yes'} | on: Invalid value: \"yes\": must be a boolean (true or false), found a string",
-        "{name: a, when: today} | when: Invalid value: \"today\": must be a time as in RFC 3339, such as 2026-01-31T12:00:00Z",
+        "{name: a, when: today} | when: Invalid value: \"today\": must be an RFC 3339 time, such as 2026-01-31T12:00:00Z",
         "{name: a, key: '%'} | key: Invalid value: must be base64",
         "{name: a, many: 1.5} | many: Invalid value: 1.5: must be an integer or a string, found a number",
         "{name: a, nested: {}} | nested: Invalid value: {}: must set at least 1 field; leave it out instead",

@@ -44,7 +44,7 @@ public class ClusterResourceSetBindingSpec {
     @Size(min = 1, max = 256)
     public String hash;
 
-    @JsonPropertyDescription("Time of the last application.")
+    @JsonPropertyDescription("Time when the content was last applied.")
     @Format("date-time")
     public String lastAppliedTime;
 

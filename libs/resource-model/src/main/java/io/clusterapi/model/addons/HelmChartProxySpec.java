@@ -15,7 +15,7 @@ public class HelmChartProxySpec {
   public LabelSelector clusterSelector;
 
   @JsonPropertyDescription(
-      "URL of the chart repository, or oci:// and the registry's path above the chart.")
+      "URL of the chart repository, or oci:// and the registry path without the chart name.")
   @Required
   @Size(min = 1, max = 1024)
   public String repoURL;
@@ -26,7 +26,7 @@ public class HelmChartProxySpec {
   public String chartName;
 
   @JsonPropertyDescription(
-      "Version of the chart, or a range. Default: the newest. It is resolved once.")
+      "Version of the chart, or a version range, which is resolved only once. Default: the newest.")
   @Size(max = 128)
   public String version;
 
@@ -39,7 +39,8 @@ public class HelmChartProxySpec {
   public String namespace;
 
   @JsonPropertyDescription(
-      "Values in YAML, as a Go template over .Cluster, .ControlPlane and .InfraCluster.")
+      "Helm values in YAML, as a Go template that can use .Cluster, .ControlPlane and"
+          + " .InfraCluster.")
   @Size(max = 262144)
   public String valuesTemplate;
 
@@ -49,17 +50,18 @@ public class HelmChartProxySpec {
   public List<ValuesSource> valuesFrom;
 
   @JsonPropertyDescription(
-      "InstallOnce neither upgrades nor uninstalls. Default Continuous. Immutable.")
+      "With InstallOnce, the release is never upgraded or uninstalled. Default Continuous."
+          + " Immutable.")
   @OneOf({"", "Continuous", "InstallOnce"})
   public String reconcileStrategy;
 
   @JsonPropertyDescription("Options for Helm.")
   public HelmOptions options;
 
-  @JsonPropertyDescription("Login for the repository or registry.")
+  @JsonPropertyDescription("Credentials for the repository or registry.")
   public Credentials credentials;
 
-  @JsonPropertyDescription("Trust in the certificate of the repository or registry.")
+  @JsonPropertyDescription("How the TLS certificate of the repository or registry is verified.")
   public TlsConfig tlsConfig;
 
   public static class ValuesSource {
@@ -90,7 +92,7 @@ public class HelmChartProxySpec {
     @JsonPropertyDescription("Secret with the trusted certificates in its key ca.crt.")
     public SecretName caSecret;
 
-    @JsonPropertyDescription("Accepts any certificate of the repository's own host.")
+    @JsonPropertyDescription("Skips TLS certificate verification for the repository's own host.")
     public Boolean insecureSkipTLSVerify;
   }
 

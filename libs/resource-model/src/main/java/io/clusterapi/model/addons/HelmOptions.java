@@ -8,40 +8,40 @@ import io.fabric8.generator.annotation.Size;
 /** Upstream's options for Helm. */
 public class HelmOptions {
 
-  @JsonPropertyDescription("The release is ready only when its workloads are.")
+  @JsonPropertyDescription("Whether the release counts as ready only when its workloads are ready.")
   public Boolean wait;
 
   @JsonPropertyDescription("With wait, the release's Jobs must also be complete.")
   public Boolean waitForJobs;
 
-  @JsonPropertyDescription("Time for hooks and for waiting, from 1s to 1h. Default 10m.")
+  @JsonPropertyDescription("Timeout for hooks and for waiting, from 1s to 1h. Default 10m.")
   @Size(max = 63)
   @Format("duration")
   public String timeout;
 
-  @JsonPropertyDescription("Helm takes a failed installation or upgrade back. It implies wait.")
+  @JsonPropertyDescription("Rolls back a failed installation or upgrade. Implies wait.")
   public Boolean atomic;
 
-  @JsonPropertyDescription("Leaves out the chart's folder crds.")
+  @JsonPropertyDescription("Skips the CRDs in the chart's crds directory.")
   public Boolean skipCRDs;
 
   @JsonPropertyDescription("Helm does not check the objects against the cluster's schemas.")
   public Boolean disableOpenAPIValidation;
 
-  @JsonPropertyDescription("Not supported: true is refused.")
+  @JsonPropertyDescription("Not supported: true is rejected.")
   public Boolean disableHooks;
 
-  @JsonPropertyDescription("Not supported: true is refused.")
+  @JsonPropertyDescription("Not supported: true is rejected.")
   public Boolean dependencyUpdate;
 
-  @JsonPropertyDescription("Not supported: true is refused.")
+  @JsonPropertyDescription("Not supported: true is rejected.")
   public Boolean takeOwnership;
 
-  @JsonPropertyDescription("Has no effect: downloaded charts are always kept for some minutes.")
+  @JsonPropertyDescription("Has no effect: downloaded charts are always cached for a few minutes.")
   public Boolean enableClientCache;
 
   @JsonPropertyDescription(
-      "Upstream's name for the notes of subcharts. Not supported: true is refused.")
+      "Upstream's option for rendering the notes of subcharts. Not supported: true is rejected.")
   public Boolean options;
 
   @JsonPropertyDescription("Options for an installation.")
@@ -58,7 +58,7 @@ public class HelmOptions {
     @JsonPropertyDescription("Creates the release's namespace. Default true.")
     public Boolean createNamespace;
 
-    @JsonPropertyDescription("Not supported: true is refused.")
+    @JsonPropertyDescription("Not supported: true is rejected.")
     public Boolean includeCRDs;
   }
 
@@ -67,7 +67,8 @@ public class HelmOptions {
     @JsonPropertyDescription("Replaces objects instead of patching them.")
     public Boolean force;
 
-    @JsonPropertyDescription("Drops the values of the last revision, as is the default.")
+    @JsonPropertyDescription(
+        "Discards the values of the last revision, which is also the default behavior.")
     public Boolean resetValues;
 
     @JsonPropertyDescription("Merges the values into those of the last revision.")
@@ -76,10 +77,10 @@ public class HelmOptions {
     @JsonPropertyDescription("Like reuseValues, with the defaults of the new chart.")
     public Boolean resetThenReuseValues;
 
-    @JsonPropertyDescription("Not supported: true is refused.")
+    @JsonPropertyDescription("Not supported: true is rejected.")
     public Boolean recreate;
 
-    @JsonPropertyDescription("Revisions that are kept; 0 keeps all. Default 10.")
+    @JsonPropertyDescription("Number of release revisions to keep; 0 keeps all. Default 10.")
     @Min(0)
     public Integer maxHistory;
 
@@ -89,10 +90,11 @@ public class HelmOptions {
 
   public static class Uninstall {
 
-    @JsonPropertyDescription("Keeps the revisions until the next installation.")
+    @JsonPropertyDescription(
+        "Keeps the release history after an uninstall, until the next installation.")
     public Boolean keepHistory;
 
-    @JsonPropertyDescription("Not supported: any text is refused.")
+    @JsonPropertyDescription("Not supported: any value is rejected.")
     @Size(max = 1024)
     public String description;
   }

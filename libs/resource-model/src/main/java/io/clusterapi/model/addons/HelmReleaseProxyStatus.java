@@ -19,7 +19,8 @@ public class HelmReleaseProxyStatus {
   @Min(1)
   public Long observedGeneration;
 
-  @JsonPropertyDescription("Is pending or failed until the last change is deployed.")
+  @JsonPropertyDescription(
+      "Status of the release: pending or failed until the last change is deployed.")
   public String status;
 
   @JsonPropertyDescription("Helm's number of the last deployed revision.")

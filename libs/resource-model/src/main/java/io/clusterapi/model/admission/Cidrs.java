@@ -68,7 +68,7 @@ public final class Cidrs {
       // The range is valid, so this call looks nothing up.
       return InetAddress.getByName(range.substring(0, range.indexOf('/'))).getAddress();
     } catch (UnknownHostException e) {
-      throw new IllegalArgumentException(range + " is no range", e);
+      throw new IllegalArgumentException(range + " is not a CIDR range", e);
     }
   }
 

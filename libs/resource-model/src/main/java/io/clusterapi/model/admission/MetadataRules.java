@@ -44,7 +44,7 @@ public final class MetadataRules {
     owners(metadata.path("ownerReferences"), problems);
     if (AccessKinds.contains(kind.kind()) && !metadata.path("ownerReferences").isEmpty()) {
       problems.warn(
-          "metadata.ownerReferences: a %s outlives its owner here; delete it yourself"
+          "metadata.ownerReferences: a %s is not deleted with its owner; delete it yourself"
               .formatted(kind.kind()));
     }
     existing.ifPresent(old -> unchanged(metadata, old.path("metadata"), problems));
@@ -84,7 +84,8 @@ public final class MetadataRules {
     if (wrong.isEmpty() && NAME_IS_LABEL_VALUE.contains(kind.kind())) {
       wrong =
           Names.labelValue(name)
-              .map(why -> why + "; the name is used as the value of a label on what belongs to it");
+              .map(why -> why +
+                  "; the name is used as a label value on the objects that belong to this one");
     }
     wrong.ifPresent(why -> problems.invalid("metadata.name", name, why));
   }
@@ -101,10 +102,10 @@ public final class MetadataRules {
     String namespace = metadata.path("namespace").asText("");
     if (!kind.namespaced()) {
       if (!namespace.isEmpty()) {
-        problems.forbidden("metadata.namespace", kind.kind() + " lives outside namespaces");
+        problems.forbidden("metadata.namespace", kind.kind() + " is cluster-scoped");
       }
     } else if (namespace.isEmpty()) {
-      problems.required("metadata.namespace", kind.kind() + " lives in a namespace");
+      problems.required("metadata.namespace", kind.kind() + " is a namespaced kind");
     } else {
       Names.dnsLabel(namespace)
           .ifPresent(why -> problems.invalid("metadata.namespace", namespace, why));
@@ -194,7 +195,7 @@ public final class MetadataRules {
     if (isNewBareLabel(Protection.ANNOTATION, object, existing)) {
       String path = "metadata.labels[" + Protection.ANNOTATION + "]";
       String why =
-          "a label protects nothing: use the annotation %s=true on the %s"
+          "a label does not enable deletion protection: use the annotation %s=true on the %s"
               .formatted(
                   Protection.ANNOTATION,
                   Protection.appliesTo(kind.kind()) ? kind.kind() : "Cluster");
@@ -207,7 +208,7 @@ public final class MetadataRules {
     // A stage may select by this label, so it is no error.
     if (cluster && isNewBareLabel(Rollouts.POLICY, object, existing)) {
       problems.warn(
-          "metadata.labels[%s]: a label names no RolloutPolicy: use the annotation"
+          "metadata.labels[%s]: a label does not assign a RolloutPolicy: use the annotation"
               .formatted(Rollouts.POLICY));
     }
   }

@@ -22,7 +22,7 @@ public final class TaintRules {
 
   private static Optional<String> wrong(String key, boolean ofControlPlane) {
     if (OWN.contains(key)) {
-      return Optional.of("is set and removed by the controllers");
+      return Optional.of("is reserved for the controllers, which set and remove this taint");
     }
     if (key.startsWith("node.kubernetes.io/") && !key.equals("node.kubernetes.io/out-of-service")) {
       return Optional.of(

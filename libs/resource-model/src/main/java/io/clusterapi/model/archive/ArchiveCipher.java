@@ -51,7 +51,7 @@ public final class ArchiveCipher {
 
   public byte[] decrypt(String part, byte[] sealed) throws GeneralSecurityException {
     if (sealed.length < NONCE + 16) {
-      throw new GeneralSecurityException(part + " is cut short");
+      throw new GeneralSecurityException(part + " is truncated");
     }
     return cipher(Cipher.DECRYPT_MODE, part, sealed).doFinal(sealed, NONCE, sealed.length - NONCE);
   }

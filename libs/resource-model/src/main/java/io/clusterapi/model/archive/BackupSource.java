@@ -31,7 +31,8 @@ public record BackupSource(
         .filter(isMissing)
         .map(
             owner ->
-                "%s has spec.infrastructureRef.kind %s.\nThe source does not run %s: start it there.\nA foreign provider's cluster cannot move."
+                ("%s has spec.infrastructureRef.kind %s.\nThe source management plane does not run"
+                    + " %s: start it there.\nA cluster of a foreign provider cannot be moved.")
                     .formatted(cluster.entry().key(), kind, owner.service()));
   }
 }

@@ -20,7 +20,7 @@ public class ClusterConfiguration {
   public Etcd etcd;
 
   @JsonPropertyDescription(
-      "Address of the API server as host:port; that of the Cluster when absent.")
+      "Address of the API server as host:port. Defaults to the Cluster's endpoint.")
   @Size(min = 1, max = 512)
   public String controlPlaneEndpoint;
 
@@ -110,7 +110,7 @@ public class ClusterConfiguration {
     @JsonPropertyDescription("etcd runs on the control plane nodes.")
     public LocalEtcd local;
 
-    @JsonPropertyDescription("etcd runs elsewhere; excludes local.")
+    @JsonPropertyDescription("etcd runs elsewhere; mutually exclusive with local.")
     public ExternalEtcd external;
   }
 

@@ -45,7 +45,7 @@ public class InitConfiguration {
     @Min(0)
     public Integer ttlSeconds;
 
-    @JsonPropertyDescription("When the token expires; excludes ttlSeconds.")
+    @JsonPropertyDescription("When the token expires; mutually exclusive with ttlSeconds.")
     @Format("date-time")
     public String expires;
 

@@ -116,7 +116,7 @@ public class JoinConfiguration {
 
   @MinProperties(1)
   public static class KubeConfigUser {
-    @JsonPropertyDescription("Authenticate with a provider plug-in.")
+    @JsonPropertyDescription("Authenticate with a provider plugin.")
     public KubeConfigAuthProvider authProvider;
 
     @JsonPropertyDescription("Authenticate with a command.")
@@ -124,12 +124,12 @@ public class JoinConfiguration {
   }
 
   public static class KubeConfigAuthProvider {
-    @JsonPropertyDescription("Name of the plug-in.")
+    @JsonPropertyDescription("Name of the plugin.")
     @Required
     @Size(min = 1, max = 256)
     public String name;
 
-    @JsonPropertyDescription("Settings of the plug-in.")
+    @JsonPropertyDescription("Settings of the plugin.")
     public Map<String, String> config;
   }
 

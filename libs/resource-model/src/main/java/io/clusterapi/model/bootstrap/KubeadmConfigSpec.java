@@ -19,7 +19,7 @@ public class KubeadmConfigSpec {
   @JsonPropertyDescription("Settings of the first control plane node.")
   public InitConfiguration initConfiguration;
 
-  @JsonPropertyDescription("Settings of every further node.")
+  @JsonPropertyDescription("Settings of each node that joins after the first.")
   public JoinConfiguration joinConfiguration;
 
   @JsonPropertyDescription("Files to write before kubeadm runs; a path may appear once.")
@@ -49,7 +49,7 @@ public class KubeadmConfigSpec {
   @Size(min = 1, max = 100)
   public List<User> users;
 
-  @JsonPropertyDescription("Time synchronisation of the host.")
+  @JsonPropertyDescription("Time synchronization (NTP) of the node.")
   public NTP ntp;
 
   @JsonPropertyDescription("Format of the bootstrap data. Default cloud-config.")
@@ -65,7 +65,8 @@ public class KubeadmConfigSpec {
   @MinProperties(1)
   public static class IgnitionSpec {
     @JsonPropertyDescription(
-        "Version of the Ignition config. Default 2.3; Fedora CoreOS needs 3.0 or later. Upstream lacks this field.")
+        "Version of the Ignition config. Default 2.3; Fedora CoreOS needs 3.0 or later. This field"
+            + " does not exist in upstream Cluster API.")
     @OneOf({"2.3", "3.0", "3.1", "3.2", "3.3", "3.4"})
     public String version;
 
@@ -109,7 +110,7 @@ public class KubeadmConfigSpec {
     @Size(min = 1, max = 10240)
     public String content;
 
-    @JsonPropertyDescription("Source of the content; excludes content.")
+    @JsonPropertyDescription("Source of the content; mutually exclusive with content.")
     public FileSource contentFrom;
 
     @JsonPropertyDescription(
@@ -183,7 +184,7 @@ public class KubeadmConfigSpec {
     @Size(min = 1, max = 256)
     public String passwd;
 
-    @JsonPropertyDescription("Source of the password hash; excludes passwd.")
+    @JsonPropertyDescription("Source of the password hash; mutually exclusive with passwd.")
     public PasswdSource passwdFrom;
 
     @JsonPropertyDescription("Primary group.")
@@ -208,7 +209,7 @@ public class KubeadmConfigSpec {
     @Size(max = 100)
     public List<@Size(min = 1, max = 512) String> servers;
 
-    @JsonPropertyDescription("Whether time synchronisation is enabled.")
+    @JsonPropertyDescription("Whether time synchronization is enabled.")
     public Boolean enabled;
   }
 
@@ -232,7 +233,8 @@ public class KubeadmConfigSpec {
     @Size(min = 1, max = 256)
     public String device;
 
-    @JsonPropertyDescription("True creates one partition over the whole disk; excludes diskLayout.")
+    @JsonPropertyDescription(
+        "True creates one partition over the whole disk; mutually exclusive with diskLayout.")
     public Boolean layout;
 
     @JsonPropertyDescription("Whether an existing partition table may be replaced.")
@@ -242,7 +244,7 @@ public class KubeadmConfigSpec {
     @OneOf({"mbr", "gpt"})
     public String tableType;
 
-    @JsonPropertyDescription("Partitions in order; excludes layout.")
+    @JsonPropertyDescription("Partitions in order; mutually exclusive with layout.")
     @Size(min = 1, max = 100)
     public List<PartitionSpec> diskLayout;
   }

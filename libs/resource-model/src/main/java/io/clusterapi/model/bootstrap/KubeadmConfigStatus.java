@@ -17,7 +17,7 @@ public class KubeadmConfigStatus {
   @ListMap("type")
   public List<Condition> conditions;
 
-  @JsonPropertyDescription("Steps of the first provisioning; once true, they stay true.")
+  @JsonPropertyDescription("Initial provisioning milestones; once true, they stay true.")
   public Initialization initialization;
 
   @JsonPropertyDescription("Secret with the bootstrap data.")

@@ -7,13 +7,13 @@ import io.fabric8.generator.annotation.Required;
 
 /** Template of KubeadmConfigs. */
 public class KubeadmConfigTemplateSpec {
-  @JsonPropertyDescription("The KubeadmConfigs made from this template.")
+  @JsonPropertyDescription("The KubeadmConfigs created from this template.")
   @Required
   public Template template;
 
   @MinProperties(1)
   public static class Template {
-    @JsonPropertyDescription("Labels and annotations of the objects made from this template.")
+    @JsonPropertyDescription("Labels and annotations of the objects created from this template.")
     public TemplateMetadata metadata;
 
     @JsonPropertyDescription("Spec of the KubeadmConfigs.")

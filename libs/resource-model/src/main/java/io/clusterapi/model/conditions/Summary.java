@@ -100,7 +100,7 @@ public final class Summary {
   public Condition condition(String targetType, List<Condition> conditions) {
     if (types.contains(targetType)) {
       throw new IllegalArgumentException(
-          "the condition " + targetType + " cannot summarise itself");
+          "the condition " + targetType + " cannot summarize itself");
     }
     List<Condition> inScope = new ArrayList<>();
     for (String type : types) {

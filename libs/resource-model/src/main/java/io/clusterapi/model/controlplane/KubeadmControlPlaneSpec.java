@@ -45,7 +45,7 @@ public class KubeadmControlPlaneSpec {
   public MachineNaming machineNaming;
 
   public static class MachineTemplate {
-    @JsonPropertyDescription("Labels and annotations of the objects made from this template.")
+    @JsonPropertyDescription("Labels and annotations of the objects created from this template.")
     public TemplateMetadata metadata;
 
     @JsonPropertyDescription("Spec of the Machines.")
@@ -75,7 +75,8 @@ public class KubeadmControlPlaneSpec {
 
   @MinProperties(1)
   public static class Rollout {
-    @JsonPropertyDescription("Events before which Machines are replaced.")
+    @JsonPropertyDescription(
+        "Replaces Machines ahead of certain events, such as certificate expiration.")
     public RolloutBefore before;
 
     @JsonPropertyDescription("Once this time has passed, Machines created before it are replaced.")
@@ -116,7 +117,7 @@ public class KubeadmControlPlaneSpec {
   @MinProperties(1)
   public static class Remediation {
     @JsonPropertyDescription(
-        "How often a replacement that fails in turn is replaced; no limit when absent.")
+        "Maximum number of retries when a replacement Machine also fails; no limit when absent.")
     public Integer maxRetry;
 
     @JsonPropertyDescription("Seconds to wait before a retry. Default 0.")
@@ -124,8 +125,7 @@ public class KubeadmControlPlaneSpec {
     public Integer retryPeriodSeconds;
 
     @JsonPropertyDescription(
-        "A replacement that stays healthy for this many seconds ends the series of retries."
-            + " Default 3600.")
+        "Seconds that a replacement Machine must stay healthy before the retry count is reset.")
     @Min(0)
     public Integer minHealthyPeriodSeconds;
   }

@@ -20,7 +20,7 @@ public class KubeadmControlPlaneStatus {
   @ListMap("type")
   public List<Condition> conditions;
 
-  @JsonPropertyDescription("Steps of the first provisioning; once true, they stay true.")
+  @JsonPropertyDescription("Initial provisioning milestones; once true, they stay true.")
   public Initialization initialization;
 
   @JsonPropertyDescription("The selector as a string, for the scale subresource.")

@@ -13,13 +13,13 @@ import java.util.List;
 
 /** Template of KubeadmControlPlanes: no replicas, no version, no infrastructure. */
 public class KubeadmControlPlaneTemplateSpec {
-  @JsonPropertyDescription("The KubeadmControlPlanes made from this template.")
+  @JsonPropertyDescription("The KubeadmControlPlanes created from this template.")
   @Required
   public Template template;
 
   @MinProperties(1)
   public static class Template {
-    @JsonPropertyDescription("Labels and annotations of the objects made from this template.")
+    @JsonPropertyDescription("Labels and annotations of the objects created from this template.")
     public TemplateMetadata metadata;
 
     @JsonPropertyDescription("Spec of the KubeadmControlPlanes.")
@@ -46,7 +46,7 @@ public class KubeadmControlPlaneTemplateSpec {
 
   @MinProperties(1)
   public static class MachineTemplate {
-    @JsonPropertyDescription("Labels and annotations of the objects made from this template.")
+    @JsonPropertyDescription("Labels and annotations of the objects created from this template.")
     public TemplateMetadata metadata;
 
     @JsonPropertyDescription("Spec of the Machines.")

@@ -91,7 +91,7 @@ final class MachineConversion {
             // upstream's webhook added both to every object for years; v1beta2 has neither
             discarded(
                 number -> number.isIntegralNumber() && number.canConvertToInt(),
-                "an integer of 32 bits",
+                "a 32-bit integer",
                 "progressDeadlineSeconds",
                 "revisionHistoryLimit"),
             dropIfEmpty(

@@ -33,7 +33,7 @@ final class References {
   }
 
   private static void toGroup(Scope scope) {
-    scope.refuseIfPresent(GROUP, ", here it is part of " + scope.path() + VERSION);
+    scope.refuseIfPresent(GROUP, ", and in this version it is part of " + scope.path() + VERSION);
     ObjectNode reference = scope.node();
     JsonNode version = scope.get(VERSION);
     if (version != null && version.isTextual()) {

@@ -45,7 +45,7 @@ public final class Steps {
       UnaryOperator<JsonNode> down) {
     return step(
         scope -> {
-          scope.refuseIfPresent(to, ", here it is " + scope.path() + from);
+          scope.refuseIfPresent(to, ", and in this version the field is " + scope.path() + from);
           JsonNode value = scope.get(from);
           if (value != null) {
             JsonNode mapped = up.apply(scope, value);

@@ -17,33 +17,34 @@ import java.util.Map;
 
 /** The templates Clusters are made from, and what each of them may change. */
 public class ClusterClassSpec {
-  @JsonPropertyDescription("Conditions that must hold too before a Cluster is Available.")
+  @JsonPropertyDescription("Additional conditions that must be met before a Cluster is Available.")
   @Size(min = 1, max = 32)
   @ListMap("conditionType")
   public List<ClusterSpec.AvailabilityGate> availabilityGates;
 
-  @JsonPropertyDescription("What the infrastructure is made from.")
+  @JsonPropertyDescription("Template and naming of the infrastructure cluster.")
   @Required
   public InfrastructureClass infrastructure;
 
-  @JsonPropertyDescription("What the control plane is made from.")
+  @JsonPropertyDescription("Templates and settings of the control plane.")
   @Required
   public ControlPlaneClass controlPlane;
 
-  @JsonPropertyDescription("Kinds of workers a Cluster may choose from.")
+  @JsonPropertyDescription("Worker classes that a Cluster can use.")
   public WorkersClass workers;
 
-  @JsonPropertyDescription("What a Cluster may set.")
+  @JsonPropertyDescription("Variables that a Cluster can set in spec.topology.variables.")
   @Size(min = 1, max = 1000)
   public List<Variable> variables;
 
-  @JsonPropertyDescription("How the variables change the templates, in order.")
+  @JsonPropertyDescription(
+      "Patches that customize the templates for each Cluster, applied in order.")
   @Size(min = 1, max = 1000)
   public List<Patch> patches;
 
   @JsonPropertyDescription(
-      "Kubernetes versions a Cluster may have, oldest first; upgrades over several minor versions"
-          + " go through them.")
+      "Kubernetes versions that a Cluster may use, oldest first. An upgrade across several minor"
+          + " versions uses them as intermediate steps.")
   @Size(min = 1, max = 100)
   public List<@Size(min = 1, max = 256) String> kubernetesVersions;
 
@@ -52,7 +53,7 @@ public class ClusterClassSpec {
 
   @MinProperties(1)
   public static class Upgrade {
-    @JsonPropertyDescription("The runtime extension that chooses them.")
+    @JsonPropertyDescription("The runtime extension that generates the upgrade plan.")
     public ExternalUpgrade external;
   }
 
@@ -80,7 +81,7 @@ public class ClusterClassSpec {
     @Required
     public TemplateRef templateRef;
 
-    @JsonPropertyDescription("Where the hosts of the control plane come from.")
+    @JsonPropertyDescription("Infrastructure machine template of the control plane.")
     public TemplateHolder machineInfrastructure;
 
     @JsonPropertyDescription("When Machines of the control plane count as unhealthy.")
@@ -97,7 +98,7 @@ public class ClusterClassSpec {
     @ListMap({"key", "effect"})
     public List<MachineTaint> taints;
 
-    @JsonPropertyDescription("Conditions that must hold too before a Machine is Ready.")
+    @JsonPropertyDescription("Additional conditions that must be met before a Machine is Ready.")
     @Size(min = 1, max = 32)
     @ListMap("conditionType")
     public List<MachineReadinessGate> readinessGates;
@@ -120,7 +121,7 @@ public class ClusterClassSpec {
     @JsonPropertyDescription("Labels and annotations of the MachinePool and its Machines.")
     public TemplateMetadata metadata;
 
-    @JsonPropertyDescription("Name by which Clusters choose it.")
+    @JsonPropertyDescription("Name of this worker class, by which Clusters refer to it.")
     @JsonProperty("class")
     @Required
     @Size(min = 1, max = 256)
@@ -158,17 +159,17 @@ public class ClusterClassSpec {
     @JsonPropertyDescription("Labels and annotations of the MachineDeployment and its Machines.")
     public TemplateMetadata metadata;
 
-    @JsonPropertyDescription("Name by which Clusters choose it.")
+    @JsonPropertyDescription("Name of this worker class, by which Clusters refer to it.")
     @JsonProperty("class")
     @Required
     @Size(min = 1, max = 256)
     public String className;
 
-    @JsonPropertyDescription("Where the bootstrap data comes from.")
+    @JsonPropertyDescription("Template of the Machines' bootstrap configuration.")
     @Required
     public TemplateHolder bootstrap;
 
-    @JsonPropertyDescription("Where the hosts come from.")
+    @JsonPropertyDescription("Infrastructure machine template of the Machines.")
     @Required
     public TemplateHolder infrastructure;
 
@@ -194,7 +195,7 @@ public class ClusterClassSpec {
     @Min(0)
     public Integer minReadySeconds;
 
-    @JsonPropertyDescription("Conditions that must hold too before a Machine is Ready.")
+    @JsonPropertyDescription("Additional conditions that must be met before a Machine is Ready.")
     @Size(min = 1, max = 32)
     @ListMap("conditionType")
     public List<MachineReadinessGate> readinessGates;
@@ -204,7 +205,7 @@ public class ClusterClassSpec {
   }
 
   public static class TemplateHolder {
-    @JsonPropertyDescription("The template.")
+    @JsonPropertyDescription("Reference to the template.")
     @Required
     public TemplateRef templateRef;
   }
@@ -212,7 +213,7 @@ public class ClusterClassSpec {
   @MinProperties(1)
   public static class Naming {
     @JsonPropertyDescription(
-        "Go template of the name; knows .cluster.name, .random and, for workers,"
+        "Go template of the name, with the variables .cluster.name, .random and, for workers,"
             + " .machineDeployment.topologyName or .machinePool.topologyName.")
     @Size(min = 1, max = 1024)
     public String template;
@@ -223,7 +224,7 @@ public class ClusterClassSpec {
     @JsonPropertyDescription("What makes a Machine unhealthy.")
     public MachineHealthCheckSpec.Checks checks;
 
-    @JsonPropertyDescription("When unhealthy Machines are replaced, and by whom.")
+    @JsonPropertyDescription("When unhealthy Machines are replaced, and by which controller.")
     public MachineHealthCheckSpec.Remediation remediation;
   }
 
@@ -232,7 +233,7 @@ public class ClusterClassSpec {
     @JsonPropertyDescription("What makes a Machine unhealthy.")
     public MachineHealthCheckSpec.Checks checks;
 
-    @JsonPropertyDescription("When unhealthy Machines are replaced, and by whom.")
+    @JsonPropertyDescription("When unhealthy Machines are replaced, and by which controller.")
     public WorkerRemediation remediation;
   }
 
@@ -243,34 +244,35 @@ public class ClusterClassSpec {
         "How many Machines may be replaced at once; number or percentage. Default unlimited.")
     public IntOrString maxInFlight;
 
-    @JsonPropertyDescription("Unhealthy Machines are replaced only then. Default always.")
+    @JsonPropertyDescription(
+        "Unhealthy Machines are replaced only while this condition is met. Default always.")
     public MachineHealthCheckSpec.TriggerIf triggerIf;
 
     @JsonPropertyDescription(
-        "Template of an object that an outside controller remediates by, in place of the Machine's"
-            + " owner.")
+        "Template of a remediation request. An external controller then remediates the Machine"
+            + " instead of its owner.")
     public TemplateRef templateRef;
   }
 
   @MinProperties(1)
   public static class WorkerDeletion {
-    @JsonPropertyDescription("Which Machines go first on scale down. Default Random.")
+    @JsonPropertyDescription("Which Machines are deleted first when scaling down. Default Random.")
     @OneOf({"Random", "Newest", "Oldest"})
     public String order;
 
     @JsonPropertyDescription(
-        "Longest time to drain the node, in seconds; absent or 0 waits forever.")
+        "Maximum time to drain the node, in seconds; absent or 0 waits forever.")
     @Min(0)
     public Integer nodeDrainTimeoutSeconds;
 
     @JsonPropertyDescription(
-        "Longest time to wait until volumes are detached from the node, in seconds; absent or 0"
+        "Maximum time to wait until volumes are detached from the node, in seconds; absent or 0"
             + " waits forever.")
     @Min(0)
     public Integer nodeVolumeDetachTimeoutSeconds;
 
     @JsonPropertyDescription(
-        "Longest time to try deleting the Node after the Machine is deleted, in seconds; 0 tries"
+        "Maximum time to try deleting the Node after the Machine is deleted, in seconds; 0 tries"
             + " forever. Default 10.")
     @Min(0)
     public Integer nodeDeletionTimeoutSeconds;
@@ -292,10 +294,11 @@ public class ClusterClassSpec {
     @Required
     public Boolean required;
 
-    @JsonPropertyDescription("Labels and annotations that v1beta1 kept with a variable.")
+    @JsonPropertyDescription(
+        "Labels and annotations of the variable, kept for compatibility with v1beta1.")
     public TemplateMetadata deprecatedV1Beta1Metadata;
 
-    @JsonPropertyDescription("What values are valid.")
+    @JsonPropertyDescription("Schema of the variable's values.")
     @Required
     public VariableSchema schema;
   }
@@ -315,20 +318,20 @@ public class ClusterClassSpec {
     @Size(min = 1, max = 256)
     public String name;
 
-    @JsonPropertyDescription("What it is for.")
+    @JsonPropertyDescription("Description of the patch.")
     @Size(min = 1, max = 1024)
     public String description;
 
     @JsonPropertyDescription(
-        "Go template; the patch applies only where it gives true. Default always.")
+        "Go template; the patch applies only if it evaluates to true. Default always.")
     @Size(min = 1, max = 256)
     public String enabledIf;
 
-    @JsonPropertyDescription("Changes, each for some of the templates.")
+    @JsonPropertyDescription("Inline patch definitions, each with a selector and JSON patches.")
     @Size(max = 100)
     public List<PatchDefinition> definitions;
 
-    @JsonPropertyDescription("The handlers of runtime extensions, in place of definitions.")
+    @JsonPropertyDescription("Runtime extension handlers to call instead of inline definitions.")
     public ExternalPatch external;
   }
 
@@ -351,11 +354,11 @@ public class ClusterClassSpec {
   }
 
   public static class PatchDefinition {
-    @JsonPropertyDescription("Which templates it changes.")
+    @JsonPropertyDescription("Selects the templates to patch.")
     @Required
     public PatchSelector selector;
 
-    @JsonPropertyDescription("The changes, in order.")
+    @JsonPropertyDescription("JSON patches to apply, in order.")
     @Required
     @Size(min = 1, max = 100)
     public List<JsonPatch> jsonPatches;
@@ -372,34 +375,35 @@ public class ClusterClassSpec {
     @Size(min = 1, max = 63)
     public String kind;
 
-    @JsonPropertyDescription("What the templates are used for.")
+    @JsonPropertyDescription("Selects templates by where the ClusterClass uses them.")
     @Required
     public MatchResources matchResources;
   }
 
   @MinProperties(1)
   public static class MatchResources {
-    @JsonPropertyDescription("The template of the control plane and that of its hosts.")
+    @JsonPropertyDescription(
+        "Selects the control plane template and its infrastructure machine template.")
     public Boolean controlPlane;
 
-    @JsonPropertyDescription("The template of the infrastructure.")
+    @JsonPropertyDescription("Selects the infrastructure cluster template.")
     public Boolean infrastructureCluster;
 
-    @JsonPropertyDescription("The templates of these classes of MachineDeployments.")
+    @JsonPropertyDescription("Selects the templates of these MachineDeployment classes.")
     public ClassNames machineDeploymentClass;
 
-    @JsonPropertyDescription("The templates of these classes of MachinePools.")
+    @JsonPropertyDescription("Selects the templates of these MachinePool classes.")
     public ClassNames machinePoolClass;
   }
 
   public static class ClassNames {
-    @JsonPropertyDescription("Names of classes; * at the beginning or end stands for any text.")
+    @JsonPropertyDescription("Names of worker classes; a leading or trailing * is a wildcard.")
     @Size(max = 100)
     public List<@Size(min = 1, max = 256) String> names;
   }
 
   public static class JsonPatch {
-    @JsonPropertyDescription("What to do.")
+    @JsonPropertyDescription("The JSON patch operation.")
     @Required
     @OneOf({"add", "replace", "remove"})
     public String op;
@@ -412,7 +416,7 @@ public class ClusterClassSpec {
     @JsonPropertyDescription("The value, for add and replace.")
     public JsonNode value;
 
-    @JsonPropertyDescription("Where the value comes from, in place of value.")
+    @JsonPropertyDescription("Source of the value, as an alternative to value.")
     public ValueFrom valueFrom;
   }
 

@@ -12,7 +12,7 @@ import java.util.List;
 /** What is true of a ClusterClass. */
 @MinProperties(1)
 public class ClusterClassStatus {
-  @JsonPropertyDescription("What is true of the object now, one entry per type.")
+  @JsonPropertyDescription("Conditions of the object, one for each type.")
   @Size(max = 32)
   @ListMap("type")
   public List<Condition> conditions;
@@ -21,11 +21,12 @@ public class ClusterClassStatus {
   @Size(max = 1000)
   public List<StatusVariable> variables;
 
-  @JsonPropertyDescription("Generation of the spec these facts were worked out from.")
+  @JsonPropertyDescription("Generation of the spec that this status describes.")
   @Min(1)
   public Long observedGeneration;
 
-  @JsonPropertyDescription("Facts kept for clients of v1beta1; they vanish with that version.")
+  @JsonPropertyDescription(
+      "Status fields for clients of v1beta1; they will be removed with that version.")
   public DeprecatedConditions deprecated;
 
   public static class StatusVariable {
@@ -34,10 +35,10 @@ public class ClusterClassStatus {
     @Size(min = 1, max = 256)
     public String name;
 
-    @JsonPropertyDescription("Whether it is defined in more than one way.")
+    @JsonPropertyDescription("Whether the variable has conflicting definitions.")
     public Boolean definitionsConflict;
 
-    @JsonPropertyDescription("Where it is defined.")
+    @JsonPropertyDescription("The definitions of the variable.")
     @Required
     @Size(min = 1, max = 100)
     public List<Definition> definitions;
@@ -53,10 +54,11 @@ public class ClusterClassStatus {
     @Required
     public Boolean required;
 
-    @JsonPropertyDescription("Labels and annotations that v1beta1 kept with a variable.")
+    @JsonPropertyDescription(
+        "Labels and annotations of the variable, kept for compatibility with v1beta1.")
     public TemplateMetadata deprecatedV1Beta1Metadata;
 
-    @JsonPropertyDescription("What values are valid.")
+    @JsonPropertyDescription("Schema of the variable's values.")
     @Required
     public ClusterClassSpec.VariableSchema schema;
   }

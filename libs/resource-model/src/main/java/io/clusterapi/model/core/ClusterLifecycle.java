@@ -11,7 +11,7 @@ public class ClusterLifecycle {
   @JsonPropertyDescription("Lowest Kubernetes version of the control plane.")
   public String version;
 
-  @JsonPropertyDescription("The latest milestone of each reason, the oldest first.")
+  @JsonPropertyDescription("The latest milestone for each reason, oldest first.")
   @Size(max = 32)
   public List<Milestone> milestones;
 
@@ -20,7 +20,8 @@ public class ClusterLifecycle {
     @Required
     public String reason;
 
-    @JsonPropertyDescription("When it was seen. Each milestone is later than the one before.")
+    @JsonPropertyDescription(
+        "When the milestone was observed. Each milestone is later than the previous one.")
     @Required
     @Format("date-time")
     public String at;
@@ -28,7 +29,7 @@ public class ClusterLifecycle {
     @JsonPropertyDescription("Kubernetes version before an upgrade.")
     public String fromVersion;
 
-    @JsonPropertyDescription("Kubernetes version that the upgrade leads to.")
+    @JsonPropertyDescription("Target Kubernetes version of an upgrade.")
     public String toVersion;
   }
 }

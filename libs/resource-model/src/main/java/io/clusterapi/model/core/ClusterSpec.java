@@ -36,7 +36,7 @@ public class ClusterSpec {
   public List<AvailabilityGate> availabilityGates;
 
   @JsonPropertyDescription(
-      "Makes the cluster from a ClusterClass, which then decides about infrastructure, control"
+      "Creates the cluster from a ClusterClass, which then defines its infrastructure, control"
           + " plane and workers.")
   public ClusterTopology topology;
 

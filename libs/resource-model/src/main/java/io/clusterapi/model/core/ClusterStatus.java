@@ -18,7 +18,7 @@ public class ClusterStatus {
   @ListMap("type")
   public List<Condition> conditions;
 
-  @JsonPropertyDescription("Steps of the first provisioning; once true, they stay true.")
+  @JsonPropertyDescription("Initial provisioning milestones; once true, they stay true.")
   public Initialization initialization;
 
   @JsonPropertyDescription("Counts of control plane Machines.")
@@ -32,11 +32,14 @@ public class ClusterStatus {
   @ListMap("name")
   public List<FailureDomain> failureDomains;
 
-  @JsonPropertyDescription("Phase of the cluster, for people. Programs should read the conditions.")
+  @JsonPropertyDescription(
+      "Phase of the cluster, for display. Programs should read the conditions.")
   @OneOf({"Pending", "Provisioning", "Provisioned", "Deleting", "Failed", "Unknown"})
   public String phase;
 
-  @JsonPropertyDescription("Version and turning points of the cluster. Upstream lacks this field.")
+  @JsonPropertyDescription(
+      "Version and lifecycle milestones of the cluster. This field does not exist in upstream"
+          + " Cluster API.")
   public ClusterLifecycle lifecycle;
 
   @JsonPropertyDescription("Generation of the spec that this status describes.")
@@ -52,7 +55,7 @@ public class ClusterStatus {
     @JsonPropertyDescription("The infrastructure has been provisioned.")
     public Boolean infrastructureProvisioned;
 
-    @JsonPropertyDescription("Whether the API server has answered once.")
+    @JsonPropertyDescription("Whether the API server has responded at least once.")
     public Boolean controlPlaneInitialized;
   }
 

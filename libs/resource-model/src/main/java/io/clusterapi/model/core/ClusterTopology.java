@@ -22,10 +22,10 @@ public class ClusterTopology {
   @Size(min = 1, max = 256)
   public String version;
 
-  @JsonPropertyDescription("What is special about the control plane.")
+  @JsonPropertyDescription("Control plane settings for this Cluster.")
   public ControlPlaneTopology controlPlane;
 
-  @JsonPropertyDescription("The workers.")
+  @JsonPropertyDescription("The MachineDeployments and MachinePools of the cluster.")
   public WorkersTopology workers;
 
   @JsonPropertyDescription("Values for variables of the class.")
@@ -39,7 +39,7 @@ public class ClusterTopology {
     @Size(min = 1, max = 253)
     public String name;
 
-    @JsonPropertyDescription("Its namespace. Default that of the Cluster.")
+    @JsonPropertyDescription("Namespace of the ClusterClass. Defaults to the Cluster's namespace.")
     @Size(min = 1, max = 63)
     public String namespace;
   }
@@ -47,33 +47,35 @@ public class ClusterTopology {
   @MinProperties(1)
   public static class ControlPlaneTopology {
     @JsonPropertyDescription(
-        "Labels and annotations of the control plane and its Machines, besides those of the class.")
+        "Labels and annotations of the control plane and its Machines, in addition to those of the"
+            + " class.")
     public TemplateMetadata metadata;
 
-    @JsonPropertyDescription("How many Machines are wanted.")
+    @JsonPropertyDescription("Desired number of Machines.")
     public Integer replicas;
 
     @JsonPropertyDescription("When Machines are replaced.")
     public RolloutAfter rollout;
 
-    @JsonPropertyDescription("When Machines count as unhealthy, in place of what the class says.")
+    @JsonPropertyDescription("When Machines count as unhealthy. Overrides the ClusterClass.")
     public HealthCheckTopology healthCheck;
 
-    @JsonPropertyDescription("How Machines are deleted, in place of what the class says.")
+    @JsonPropertyDescription("How Machines are deleted. Overrides the ClusterClass.")
     public MachineSpec.Deletion deletion;
 
-    @JsonPropertyDescription("Taints of the Nodes, in place of those of the class.")
+    @JsonPropertyDescription("Taints of the Nodes. Overrides the ClusterClass.")
     @Size(min = 1, max = 64)
     @ListMap({"key", "effect"})
     public List<MachineTaint> taints;
 
     @JsonPropertyDescription(
-        "Conditions that must hold too before a Machine is Ready, in place of those of the class.")
+        "Additional conditions that must be met before a Machine is Ready. Overrides the"
+            + " ClusterClass.")
     @Size(min = 1, max = 32)
     @ListMap("conditionType")
     public List<MachineReadinessGate> readinessGates;
 
-    @JsonPropertyDescription("Variables with other values for the control plane.")
+    @JsonPropertyDescription("Variable overrides for the control plane.")
     public Overrides variables;
   }
 
@@ -92,7 +94,8 @@ public class ClusterTopology {
 
   public static class MachinePoolTopology {
     @JsonPropertyDescription(
-        "Labels and annotations of the MachinePool and its Machines, besides those of the class.")
+        "Labels and annotations of the MachinePool and its Machines, in addition to those of the"
+            + " class.")
     public TemplateMetadata metadata;
 
     @JsonPropertyDescription("Class of the MachinePool.")
@@ -101,40 +104,41 @@ public class ClusterTopology {
     @Size(min = 1, max = 256)
     public String className;
 
-    @JsonPropertyDescription("Name that tells it from the other pools of this Cluster.")
+    @JsonPropertyDescription("Name of this MachinePool, unique within the topology.")
     @Required
     @Size(min = 1, max = 63)
     public String name;
 
-    @JsonPropertyDescription("Failure domains for the instances, in place of those of the class.")
+    @JsonPropertyDescription("Failure domains for the instances. Overrides the ClusterClass.")
     @Size(min = 1, max = 100)
     public List<@Size(min = 1, max = 256) String> failureDomains;
 
-    @JsonPropertyDescription("How Machines are deleted, in place of what the class says.")
+    @JsonPropertyDescription("How Machines are deleted. Overrides the ClusterClass.")
     public MachineSpec.Deletion deletion;
 
-    @JsonPropertyDescription("Taints of the Nodes, in place of those of the class.")
+    @JsonPropertyDescription("Taints of the Nodes. Overrides the ClusterClass.")
     @Size(min = 1, max = 64)
     @ListMap({"key", "effect"})
     public List<MachineTaint> taints;
 
     @JsonPropertyDescription(
-        "Seconds a Machine must be Ready before it is Available, in place of what the class says.")
+        "Seconds a Machine must be Ready before it is Available. Overrides the ClusterClass.")
     @Min(0)
     public Integer minReadySeconds;
 
     @JsonPropertyDescription(
-        "How many Machines are wanted. Absent leaves the number to others, such as an autoscaler.")
+        "Desired number of Machines. If absent, something else manages the number, such as an"
+            + " autoscaler.")
     public Integer replicas;
 
-    @JsonPropertyDescription("Variables with other values for this MachinePool.")
+    @JsonPropertyDescription("Variable overrides for this MachinePool.")
     public Overrides variables;
   }
 
   public static class MachineDeploymentTopology {
     @JsonPropertyDescription(
-        "Labels and annotations of the MachineDeployment and its Machines, besides those of the"
-            + " class.")
+        "Labels and annotations of the MachineDeployment and its Machines, in addition to those of"
+            + " the class.")
     public TemplateMetadata metadata;
 
     @JsonPropertyDescription("Class of the MachineDeployment.")
@@ -143,51 +147,53 @@ public class ClusterTopology {
     @Size(min = 1, max = 256)
     public String className;
 
-    @JsonPropertyDescription("Name that tells it from the others of this Cluster.")
+    @JsonPropertyDescription("Name of this MachineDeployment, unique within the topology.")
     @Required
     @Size(min = 1, max = 63)
     public String name;
 
-    @JsonPropertyDescription("Failure domain of the Machines, in place of that of the class.")
+    @JsonPropertyDescription("Failure domain of the Machines. Overrides the ClusterClass.")
     @Size(min = 1, max = 256)
     public String failureDomain;
 
     @JsonPropertyDescription(
-        "How many Machines are wanted. Absent leaves the number to others, such as an autoscaler.")
+        "Desired number of Machines. If absent, something else manages the number, such as an"
+            + " autoscaler.")
     public Integer replicas;
 
-    @JsonPropertyDescription("When Machines count as unhealthy, in place of what the class says.")
+    @JsonPropertyDescription("When Machines count as unhealthy. Overrides the ClusterClass.")
     public WorkerHealthCheckTopology healthCheck;
 
-    @JsonPropertyDescription("How Machines are deleted, in place of what the class says.")
+    @JsonPropertyDescription("How Machines are deleted. Overrides the ClusterClass.")
     public ClusterClassSpec.WorkerDeletion deletion;
 
-    @JsonPropertyDescription("Taints of the Nodes, in place of those of the class.")
+    @JsonPropertyDescription("Taints of the Nodes. Overrides the ClusterClass.")
     @Size(min = 1, max = 64)
     @ListMap({"key", "effect"})
     public List<MachineTaint> taints;
 
     @JsonPropertyDescription(
-        "Seconds a Machine must be Ready before it is Available, in place of what the class says.")
+        "Seconds a Machine must be Ready before it is Available. Overrides the ClusterClass.")
     @Min(0)
     public Integer minReadySeconds;
 
     @JsonPropertyDescription(
-        "Conditions that must hold too before a Machine is Ready, in place of those of the class.")
+        "Additional conditions that must be met before a Machine is Ready. Overrides the"
+            + " ClusterClass.")
     @Size(min = 1, max = 32)
     @ListMap("conditionType")
     public List<MachineReadinessGate> readinessGates;
 
-    @JsonPropertyDescription("When and how Machines are replaced, in place of what the class says.")
+    @JsonPropertyDescription("When and how Machines are replaced. Overrides the ClusterClass.")
     public MachineDeploymentSpec.Rollout rollout;
 
-    @JsonPropertyDescription("Variables with other values for this MachineDeployment.")
+    @JsonPropertyDescription("Variable overrides for this MachineDeployment.")
     public Overrides variables;
   }
 
   @MinProperties(1)
   public static class RolloutAfter {
-    @JsonPropertyDescription("Machines made before this time are replaced once it has passed.")
+    @JsonPropertyDescription("Machines created before this time are replaced once it has passed.")
     @Format("date-time")
     public String after;
   }
@@ -195,32 +201,34 @@ public class ClusterTopology {
   @MinProperties(1)
   public static class HealthCheckTopology {
     @JsonPropertyDescription(
-        "False turns off the check of the class; true asks for one. Default as the class says.")
+        "False disables the health check; true requires one to be defined. Defaults to the"
+            + " behavior of the ClusterClass.")
     public Boolean enabled;
 
     @JsonPropertyDescription("What makes a Machine unhealthy.")
     public MachineHealthCheckSpec.Checks checks;
 
-    @JsonPropertyDescription("When unhealthy Machines are replaced, and by whom.")
+    @JsonPropertyDescription("When unhealthy Machines are replaced, and by which controller.")
     public MachineHealthCheckSpec.Remediation remediation;
   }
 
   @MinProperties(1)
   public static class WorkerHealthCheckTopology {
     @JsonPropertyDescription(
-        "False turns off the check of the class; true asks for one. Default as the class says.")
+        "False disables the health check; true requires one to be defined. Defaults to the"
+            + " behavior of the ClusterClass.")
     public Boolean enabled;
 
     @JsonPropertyDescription("What makes a Machine unhealthy.")
     public MachineHealthCheckSpec.Checks checks;
 
-    @JsonPropertyDescription("When unhealthy Machines are replaced, and by whom.")
+    @JsonPropertyDescription("When unhealthy Machines are replaced, and by which controller.")
     public ClusterClassSpec.WorkerRemediation remediation;
   }
 
   @MinProperties(1)
   public static class Overrides {
-    @JsonPropertyDescription("The values.")
+    @JsonPropertyDescription("Values that override the Cluster's variables.")
     @Size(min = 1, max = 1000)
     @ListMap("name")
     public List<VariableValue> overrides;

@@ -43,7 +43,7 @@ public class MachineDeploymentStatus {
   public List<StatusVersion> versions;
 
   @JsonPropertyDescription(
-      "Phase of the MachineDeployment, for people. Programs should read the conditions.")
+      "Phase of the MachineDeployment, for display. Programs should read the conditions.")
   @OneOf({"ScalingUp", "ScalingDown", "Running", "Failed", "Unknown"})
   public String phase;
 

@@ -19,7 +19,8 @@ public class MachinePoolSpec {
   public Integer replicas;
 
   @JsonPropertyDescription(
-      "Template of the Machines. It names one infrastructure pool and one bootstrap configuration, not templates.")
+      "Template of the Machines. It references one infrastructure pool and one bootstrap"
+          + " configuration, not templates.")
   @Required
   public MachineTemplateSpec template;
 

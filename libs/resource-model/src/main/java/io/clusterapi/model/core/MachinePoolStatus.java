@@ -17,7 +17,7 @@ public class MachinePoolStatus {
   @ListMap("type")
   public List<Condition> conditions;
 
-  @JsonPropertyDescription("Steps of the first provisioning. They stay true.")
+  @JsonPropertyDescription("Initial provisioning milestones; once true, they stay true.")
   public Initialization initialization;
 
   @JsonPropertyDescription("The Nodes of the Machines.")
@@ -58,7 +58,7 @@ public class MachinePoolStatus {
 
   @MinProperties(1)
   public static class Initialization {
-    @JsonPropertyDescription("The group exists in the cloud.")
+    @JsonPropertyDescription("The scaling group exists in the cloud.")
     public Boolean infrastructureProvisioned;
 
     @JsonPropertyDescription("The bootstrap data exists.")

@@ -15,11 +15,11 @@ public class MachineSpec {
   @Size(min = 1, max = 63)
   public String clusterName;
 
-  @JsonPropertyDescription("Source of the bootstrap data, with which the host becomes a Node.")
+  @JsonPropertyDescription("Source of the bootstrap data, with which the instance becomes a Node.")
   @Required
   public Bootstrap bootstrap;
 
-  @JsonPropertyDescription("The object that provides the host.")
+  @JsonPropertyDescription("The object that provides the instance.")
   @Required
   public ContractVersionedObjectReference infrastructureRef;
 
@@ -28,11 +28,11 @@ public class MachineSpec {
   public String version;
 
   @JsonPropertyDescription(
-      "Identifier of the host at its provider; connects the Machine with its Node.")
+      "Identifier of the instance at its provider; connects the Machine with its Node.")
   @Size(min = 1, max = 512)
   public String providerID;
 
-  @JsonPropertyDescription("Failure domain for the host.")
+  @JsonPropertyDescription("Failure domain for the instance.")
   @Size(min = 1, max = 256)
   public String failureDomain;
 

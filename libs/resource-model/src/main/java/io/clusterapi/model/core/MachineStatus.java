@@ -21,10 +21,10 @@ public class MachineStatus {
   @ListMap("type")
   public List<Condition> conditions;
 
-  @JsonPropertyDescription("Steps of the first provisioning; once true, they stay true.")
+  @JsonPropertyDescription("Initial provisioning milestones; once true, they stay true.")
   public Initialization initialization;
 
-  @JsonPropertyDescription("The Node of the host.")
+  @JsonPropertyDescription("The Node of the instance.")
   public NodeReference nodeRef;
 
   @JsonPropertyDescription("System information from the Node.")
@@ -34,15 +34,16 @@ public class MachineStatus {
   @Format("date-time")
   public String lastUpdated;
 
-  @JsonPropertyDescription("Addresses of the host.")
+  @JsonPropertyDescription("Addresses of the instance.")
   @Size(max = 256)
   public List<MachineAddress> addresses;
 
-  @JsonPropertyDescription("Failure domain of the host.")
+  @JsonPropertyDescription("Failure domain of the instance.")
   @Size(min = 1, max = 256)
   public String failureDomain;
 
-  @JsonPropertyDescription("Phase of the Machine, for people. Programs should read the conditions.")
+  @JsonPropertyDescription(
+      "Phase of the Machine, for display. Programs should read the conditions.")
   @OneOf({
     "Pending",
     "Provisioning",
@@ -56,7 +57,7 @@ public class MachineStatus {
   })
   public String phase;
 
-  @JsonPropertyDescription("Expiry of the host's API server certificate; control plane only.")
+  @JsonPropertyDescription("Expiry of the instance's API server certificate; control plane only.")
   @Format("date-time")
   public String certificatesExpiryDate;
 
@@ -73,7 +74,7 @@ public class MachineStatus {
 
   @MinProperties(1)
   public static class Initialization {
-    @JsonPropertyDescription("The host exists.")
+    @JsonPropertyDescription("The instance exists.")
     public Boolean infrastructureProvisioned;
 
     @JsonPropertyDescription("The bootstrap data exists.")

@@ -5,7 +5,7 @@ import io.fabric8.generator.annotation.Required;
 
 /** Template of Machines. */
 public class MachineTemplateSpec {
-  @JsonPropertyDescription("Labels and annotations of the objects made from this template.")
+  @JsonPropertyDescription("Labels and annotations of the objects created from this template.")
   public TemplateMetadata metadata;
 
   @JsonPropertyDescription("Spec of the Machines.")

@@ -28,17 +28,17 @@ public record Features(List<Feature> all) {
 
   /** Release 0.3 never removes the finalizer that keeps a deleted identity or Secret. */
   public static final Feature HELD_CREDENTIALS =
-      Feature.metadata(2, "the finalizer of credentials in use");
+      Feature.metadata(2, "the finalizer on credentials that are in use");
 
   /** Release 0.3 takes a Machine that is being updated for available, and never ends its update. */
-  public static final Feature IN_PLACE_UPDATES = Feature.metadata(2, "updates in place");
+  public static final Feature IN_PLACE_UPDATES = Feature.metadata(2, "in-place updates");
 
   /** Release 0.5 would leave them as they are, and tools would trust them. */
   public static final Feature PROGRESS =
       Feature.metadata(4, "a Cluster's milestones, and the conditions Reconciling and Stalled");
 
   /** Release 0.4 runs an order that is held. */
-  public static final Feature HELD_ORDERS = Feature.metadata(3, "the hold of imported orders");
+  public static final Feature HELD_ORDERS = Feature.metadata(3, "the hold on imported orders");
 
   /**
    * Release 0.4 never removes the finalizer of a rotation's Secret, and learns a cluster's former

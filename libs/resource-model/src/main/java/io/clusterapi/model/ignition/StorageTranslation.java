@@ -64,7 +64,7 @@ final class StorageTranslation {
     partition.copyNumbers(target, "number");
     int number = target.path("number").asInt();
     if (number != 0 && !numbers.add(number)) {
-      partition.refuse("number", "is that of an earlier partition: choose another one");
+      partition.refuse("number", "is already used by an earlier partition: choose another one");
     }
     if (version3 && number == 0 && !partition.has("label")) {
       partition.refuse("", "needs a number or a label in Ignition 3: add one");
@@ -85,7 +85,8 @@ final class StorageTranslation {
 
   private static Optional<Long> mebibytes(Section partition, String key) {
     return partition
-        .text(key, SIZE.asMatchPredicate(), "must be a whole number of MiB, GiB or TiB, as 10GiB")
+        .text(key, SIZE.asMatchPredicate(),
+            "must be a whole number of MiB, GiB or TiB, such as 10GiB")
         .map(SIZE::matcher)
         .filter(Matcher::matches)
         .map(
@@ -142,7 +143,7 @@ final class StorageTranslation {
     node(file, "files", target);
     file.copyFlags(target, "append");
     if (target.path("append").asBoolean() && target.path("overwrite").asBoolean()) {
-      file.refuse("append", "excludes overwrite: remove one of them");
+      file.refuse("append", "cannot be combined with overwrite: remove one of them");
     }
     mode(file, FILE_MODE, target);
     ObjectNode contents = target.putObject("contents").put("source", DataUrls.of(""));
@@ -152,7 +153,7 @@ final class StorageTranslation {
   private void contents(Section contents, ObjectNode target) {
     contents.refuseIfSet("local", "is not supported: use inline, or contentFrom in files");
     if (contents.has("inline") && contents.has("remote")) {
-      contents.refuse("remote", "excludes inline: remove one of them");
+      contents.refuse("remote", "cannot be combined with inline: remove one of them");
     }
     contents.bytes("inline").ifPresent(bytes -> target.put("source", DataUrls.of(bytes)));
     contents.within(
@@ -184,7 +185,7 @@ final class StorageTranslation {
     String path = node.requiredPath("path");
     String earlier = lists.putIfAbsent(path, list);
     if (version3 && !path.isEmpty() && earlier != null && !earlier.equals(list)) {
-      node.refuse("path", "stands in storage." + earlier + " too: remove one of them");
+      node.refuse("path", "appears in storage." + earlier + " too: remove one of them");
     }
     target.put("filesystem", filesystem).put("path", path);
     node.copyFlags(target, "overwrite");
@@ -197,17 +198,17 @@ final class StorageTranslation {
     owner.copyNumbers(target, "id");
     owner.copyTexts(target, "name");
     if (target.size() > 1) {
-      owner.refuse("name", "excludes id: remove one of them");
+      owner.refuse("name", "cannot be combined with id: remove one of them");
     }
   }
 
   private static void mode(Section node, int usual, ObjectNode target) {
     if (!node.has("mode")) {
-      node.warn("mode", "is missing: 0%o applies".formatted(usual));
+      node.warn("mode", "is missing: the default 0%o applies".formatted(usual));
     }
     int mode = node.number("mode").orElse(usual);
     if (mode > HIGHEST_MODE) {
-      node.refuse("mode", "must be at most 07777: write it in octal, as 0644");
+      node.refuse("mode", "must be at most 07777: write it in octal, such as 0644");
     }
     target.put("mode", mode);
   }

@@ -80,7 +80,7 @@ public final class Translation {
   private Optional<Node> parse(String text) {
     try {
       if (characters(Manifests.value(text, LIMITS)) > MOST_CHARACTERS) {
-        errors.add("its aliases expand to more than 256 KiB: fetch long files by remote.url");
+        errors.add("its aliases expand to more than 256 KiB: fetch large files with remote.url");
         return Optional.empty();
       }
     } catch (ManifestInvalid e) {

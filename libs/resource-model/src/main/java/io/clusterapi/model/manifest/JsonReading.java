@@ -46,7 +46,7 @@ final class JsonReading {
           documents.size() + 1,
           line(e),
           column(e),
-          "the document passes a limit: " + e.getOriginalMessage());
+          "the document exceeds a limit: " + e.getOriginalMessage());
     } catch (JsonProcessingException notJson) {
       return asYaml(text, limits, strictness, documents.size() + 1, notJson);
     } catch (IOException e) {

@@ -87,7 +87,7 @@ public final class Manifests {
   public static JsonNode value(String text, Limits limits) {
     List<Document> documents = YamlReading.read(text, limits, Strictness.STRICT);
     if (documents.size() > 1) {
-      throw new ManifestInvalid(2, 0, 0, "one value is wanted, found several documents");
+      throw new ManifestInvalid(2, 0, 0, "expected one value, found several documents");
     }
     return documents.isEmpty() ? NullNode.getInstance() : documents.get(0).root();
   }

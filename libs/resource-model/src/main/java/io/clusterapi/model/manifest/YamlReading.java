@@ -157,8 +157,8 @@ final class YamlReading {
     if (!(node instanceof ScalarNode scalar)) {
       throw invalid(
           node,
-          "a key must be text, not a list or an object: a template variable left unfilled looks"
-              + " like this");
+          "a key must be text, not a list or an object: check for a template variable that was not"
+              + " substituted");
     }
     JsonNode value = YamlScalars.value(scalar, strictness, problem -> unreadable(scalar, problem));
     if (value.isNull()) {
@@ -174,7 +174,8 @@ final class YamlReading {
           line(node), column(node), "it is nested deeper than " + limits.maxDepth() + " levels");
     }
     if (++nodes > limits.maxNodes()) {
-      throw limit(line(node), column(node), "it holds more than " + limits.maxNodes() + " values");
+      throw limit(line(node), column(node),
+          "it contains more than " + limits.maxNodes() + " values");
     }
     if (repeated && ++aliasNodes > limits.maxAliasNodes()) {
       throw limit(
@@ -198,7 +199,7 @@ final class YamlReading {
 
   private ManifestTooLarge limit(int line, int column, String problem) {
     return new ManifestTooLarge(
-        documentIndex + 1, line, column, "the document passes a limit: " + problem);
+        documentIndex + 1, line, column, "the document exceeds a limit: " + problem);
   }
 
   private ManifestInvalid notYaml(MarkedYAMLException e, String text) {
@@ -217,16 +218,17 @@ final class YamlReading {
           documentIndex + 1,
           space.get().line(),
           space.get().column(),
-          "this is not valid YAML: found a no-break space (U+00A0), as web pages have them: type a plain space instead");
+          "this is not valid YAML: found a no-break space (U+00A0), which is common in text copied"
+              + " from web pages: replace it with a plain space");
     }
     String context = e.getContext() == null ? "" : e.getContext() + ": ";
     String hint = "check the indentation and the quotes around values with ':' or '{'";
     if (problem.contains("character '`'")) {
-      hint = "remove the lines with ```, they belong to the page the text is from";
+      hint = "remove the lines with ```, which are Markdown code fences";
     } else if (problem.contains("TAB")) {
       hint = "indent with spaces, YAML does not allow tabs";
     } else if (problem.startsWith("Global tag")) {
-      problem = "a tag has no meaning here";
+      problem = "this tag is not supported";
       hint = "remove it";
     }
     return new ManifestInvalid(

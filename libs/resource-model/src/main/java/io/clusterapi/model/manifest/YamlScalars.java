@@ -65,7 +65,7 @@ final class YamlScalars {
         throw invalid.apply("!!binary must be followed by base64");
       }
     }
-    throw invalid.apply("the tag " + tag.getValue() + " has no meaning here: remove it");
+    throw invalid.apply("the tag " + tag.getValue() + " is not supported: remove it");
   }
 
   private static JsonNode bool(String text, Function<String, ManifestInvalid> invalid) {
@@ -119,6 +119,6 @@ final class YamlScalars {
     } catch (NumberFormatException e) {
       // includes .inf and .nan, which JSON lacks
     }
-    throw invalid.apply("this number has no JSON form: quote it if it is text");
+    throw invalid.apply("this number cannot be represented in JSON: quote it if it is text");
   }
 }

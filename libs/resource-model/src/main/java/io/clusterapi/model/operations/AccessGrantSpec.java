@@ -17,13 +17,15 @@ public class AccessGrantSpec {
   public String clusterName;
 
   @JsonPropertyDescription(
-      "The creator's name, which the gateway fills in. The Cluster sees it as capi:NAME.")
+      "User name of the creator, set by the gateway. In the workload cluster, the user is"
+          + " capi:NAME.")
   @Required
   @Size(min = 1, max = 256)
   public String user;
 
   @JsonPropertyDescription(
-      "view, edit, admin, or a role of your own. The Cluster sees the group capi:role:ROLE.")
+      "view, edit, admin, or a custom role. In the workload cluster, the user is in the group"
+          + " capi:role:ROLE.")
   @Required
   @Size(min = 1, max = 40)
   @Pattern("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
@@ -34,7 +36,8 @@ public class AccessGrantSpec {
   @Required
   public String publicKey;
 
-  @JsonPropertyDescription("Life of the certificate, from the grant's creation. Default 3600.")
+  @JsonPropertyDescription(
+      "Lifetime of the certificate in seconds, from the grant's creation. Default 3600.")
   @Min(60)
   @Max(43200)
   public Integer expirationSeconds;

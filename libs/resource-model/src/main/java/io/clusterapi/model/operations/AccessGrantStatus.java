@@ -11,16 +11,17 @@ public class AccessGrantStatus extends ProgressStatus {
   @JsonPropertyDescription("The certificate's serial number, in hexadecimal.")
   public String serialNumber;
 
-  @JsonPropertyDescription("When the certificate ends.")
+  @JsonPropertyDescription("When the certificate expires.")
   @Format("date-time")
   public String expiresAt;
 
   @JsonPropertyDescription("URL of the Cluster's API server.")
   public String server;
 
-  @JsonPropertyDescription("The name in the API server's certificate, if the URL has another.")
+  @JsonPropertyDescription(
+      "Server name in the API server's certificate, if it differs from the host in the URL.")
   public String serverName;
 
-  @JsonPropertyDescription("The authorities that vouch for the API server, as PEM.")
+  @JsonPropertyDescription("CA certificates that verify the API server, as PEM.")
   public String authorities;
 }

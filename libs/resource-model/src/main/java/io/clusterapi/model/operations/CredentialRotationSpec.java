@@ -26,27 +26,30 @@ public class CredentialRotationSpec {
   public String clusterName;
 
   @JsonPropertyDescription(
-      "The Cluster's metadata.uid. Default: that of the Cluster that has the name when the rotation is created.")
+      "The Cluster's metadata.uid. Defaults to the UID of the named Cluster when the rotation is"
+          + " created.")
   @Size(min = 1, max = 63)
   public String clusterUID;
 
-  @JsonPropertyDescription("The credentials to replace. It cannot be changed.")
+  @JsonPropertyDescription("The credentials to replace. Immutable.")
   @Required
   @Size(min = 1, max = 4)
   public List<@OneOf({CLUSTER_CA, ETCD_CA, FRONT_PROXY_CA, SERVICE_ACCOUNT_KEY}) String> targets;
 
   @JsonPropertyDescription(
-      "The last phase that may run. Default Switch. Undo goes back to the old credentials, until Retire has begun.")
+      "The last phase that may run. Default Switch. Undo rolls back to the old credentials, and is"
+          + " possible until Retire begins.")
   @OneOf({TRUST, SWITCH, RETIRE, UNDO})
   public String advanceTo;
 
   @JsonPropertyDescription(
-      "New credentials that you supply. Each target whose Secret you supplied needs one.")
+      "New credentials that you supply. Required for each target whose current Secret you"
+          + " supplied.")
   @Size(max = 4)
   public List<Replacement> replacements;
 
   @JsonPropertyDescription(
-      "Retires the service-account key even if token Secrets still have its signature.")
+      "Retires the old ServiceAccount signing key even if token Secrets are still signed with it.")
   public Boolean ignoreTokenSecrets;
 
   public static class Replacement {

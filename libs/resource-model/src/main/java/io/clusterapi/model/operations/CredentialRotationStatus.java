@@ -6,11 +6,11 @@ import io.fabric8.generator.annotation.Size;
 
 /** How far the rotation is. */
 public class CredentialRotationStatus extends ProgressStatus {
-  @JsonPropertyDescription("The phase that runs or waits, or how the rotation ended.")
+  @JsonPropertyDescription("The current phase, or the final result of the rotation.")
   @Size(min = 1, max = 63)
   public String phase;
 
-  @JsonPropertyDescription("The step of that phase.")
+  @JsonPropertyDescription("The current step within the phase.")
   @Size(min = 1, max = 63)
   public String step;
 

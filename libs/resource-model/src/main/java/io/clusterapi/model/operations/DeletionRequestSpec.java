@@ -12,7 +12,8 @@ public class DeletionRequestSpec {
   public String clusterName;
 
   @JsonPropertyDescription(
-      "The Cluster's metadata.uid. It spares a later Cluster of the same name.")
+      "The Cluster's metadata.uid. Ensures that a later Cluster with the same name is not"
+          + " affected.")
   @Required
   @Size(min = 1, max = 63)
   public String clusterUID;

@@ -21,7 +21,8 @@ public class EtcdRestoreSpec {
   public String clusterName;
 
   @JsonPropertyDescription(
-      "The Cluster's metadata.uid. It spares a later Cluster of the same name.")
+      "The Cluster's metadata.uid. Ensures that a later Cluster with the same name is not"
+          + " affected.")
   @Required
   @Size(min = 1, max = 63)
   public String clusterUID;
@@ -32,12 +33,14 @@ public class EtcdRestoreSpec {
   public String snapshotName;
 
   @JsonPropertyDescription(
-      "The Kubernetes version to boot. The restore waits until the control plane's spec has it, and then boots that spec in spite of any hold.")
+      "The Kubernetes version to boot. The restore waits until the control plane's spec has this"
+          + " version, and then boots that spec even if a hold applies.")
   @Size(min = 1, max = 256)
   public String version;
 
   @JsonPropertyDescription(
-      "Boots the control plane's declared spec, and follows its edits. Default: the spec that last gave a working Machine. Only this field can be changed later.")
+      "Boots the control plane's current spec, including later edits. Default: the last spec that"
+          + " produced a working Machine. This is the only mutable field.")
   public Boolean useDeclaredSpec;
 
   @JsonPropertyDescription(
@@ -46,23 +49,27 @@ public class EtcdRestoreSpec {
   public Boolean destroyControlPlane;
 
   @JsonPropertyDescription(
-      "Lets a lost Secret come back with the snapshot's key, although a rotation has retired that key.")
+      "Allows a lost Secret to be restored with the snapshot's key, even if a rotation has retired"
+          + " that key.")
   public Boolean allowRetiredKeys;
 
   @JsonPropertyDescription(
-      "The UID of the lost Cluster whose snapshot this is. This Cluster takes its data and its keys, and gets new workers.")
+      "UID of the lost Cluster from which the snapshot was taken. This Cluster takes over its"
+          + " data, certificates and credentials, and gets new workers.")
   @Size(min = 1, max = 63)
   public String originalClusterUID;
 
   @JsonPropertyDescription(
-      "HOST:PORT of the lost Cluster's API, which must be silent. Snapshots of release 0.4 need it.")
+      "HOST:PORT of the lost Cluster's API server, which must no longer respond. Required for"
+          + " snapshots taken by release 0.4.")
   @Size(min = 3, max = 261)
   @Pattern("^([A-Za-z0-9][-A-Za-z0-9.]*|\\[[0-9A-Fa-f:.]+\\]):[0-9]{1,5}$")
   public String originalEndpoint;
 
   @JsonPropertyDescription(
-      "Checks to leave out. cloud: the provider is not asked about template, image and credentials."
-          + " etcdutl: the new host has that program, so etcd's image need not have it.")
+      "Checks to skip. cloud: do not ask the provider to verify the template, image and"
+          + " credentials. etcdutl: the new instance has etcdutl, so the etcd image does not need"
+          + " it.")
   @Size(max = 2)
   public List<@OneOf({CLOUD, ETCDUTL}) String> waive;
 }

@@ -6,7 +6,7 @@ import io.fabric8.generator.annotation.Size;
 
 /** How far the restore is. */
 public class EtcdRestoreStatus extends ProgressStatus {
-  @JsonPropertyDescription("The step that runs, or how the restore ended.")
+  @JsonPropertyDescription("The current step, or the final result of the restore.")
   @Size(min = 1, max = 63)
   public String phase;
 
@@ -20,7 +20,8 @@ public class EtcdRestoreStatus extends ProgressStatus {
   public String startedAt;
 
   @JsonPropertyDescription(
-      "When the restore succeeded or was refused for good. Until then the namespace cannot move.")
+      "When the restore succeeded or was permanently rejected. Until then, the namespace cannot be"
+          + " moved.")
   @Format("date-time")
   public String finishedAt;
 }

@@ -28,7 +28,8 @@ public class EtcdSnapshotScheduleSpec {
   public String every;
 
   @JsonPropertyDescription(
-      "Which snapshots stay. Absent or empty: 24 hourly, 7 daily and 4 weekly. Otherwise an omitted period keeps none.")
+      "Which snapshots to keep. If absent or empty: 24 hourly, 7 daily and 4 weekly. Otherwise an"
+          + " omitted period keeps none.")
   public Keep keep;
 
   @JsonPropertyDescription(
@@ -36,7 +37,8 @@ public class EtcdSnapshotScheduleSpec {
   public Boolean beforeUpgrade;
 
   @JsonPropertyDescription(
-      "When etcd's members are defragmented. Needs three members, and a database of 100 MiB.")
+      "When etcd members are defragmented. Requires at least three members and a database of at"
+          + " least 100 MiB.")
   public Defragment defragment;
 
   /** How long after its time a snapshot may come without being late. */
@@ -45,22 +47,22 @@ public class EtcdSnapshotScheduleSpec {
   }
 
   public static class Keep {
-    @JsonPropertyDescription("Number of newest snapshots that stay. Default 1.")
+    @JsonPropertyDescription("Number of most recent snapshots to keep. Default 1.")
     @Min(1)
     @Max(1000)
     public Integer last;
 
-    @JsonPropertyDescription("Number of hours whose newest snapshot stays.")
+    @JsonPropertyDescription("Number of hours for which the newest snapshot is kept.")
     @Min(0)
     @Max(1000)
     public Integer hourly;
 
-    @JsonPropertyDescription("Number of days whose newest snapshot stays.")
+    @JsonPropertyDescription("Number of days for which the newest snapshot is kept.")
     @Min(0)
     @Max(1000)
     public Integer daily;
 
-    @JsonPropertyDescription("Number of weeks whose newest snapshot stays.")
+    @JsonPropertyDescription("Number of weeks for which the newest snapshot is kept.")
     @Min(0)
     @Max(1000)
     public Integer weekly;
@@ -83,7 +85,8 @@ public class EtcdSnapshotScheduleSpec {
   }
 
   public static class Defragment {
-    @JsonPropertyDescription("Unused share of a member's database from which it is defragmented.")
+    @JsonPropertyDescription(
+        "Unused percentage of a member's database at which the member is defragmented.")
     @Required
     @Min(1)
     @Max(99)

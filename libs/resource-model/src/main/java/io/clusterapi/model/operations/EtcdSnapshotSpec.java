@@ -22,12 +22,12 @@ public class EtcdSnapshotSpec {
   public String storeName;
 
   @JsonPropertyDescription(
-      "Imports a snapshot that is in the store, and takes none: its ID, or latest.")
+      "ID of an existing snapshot in the store, or latest, to import instead of taking a new one.")
   @Size(min = 1, max = 63)
   @Pattern("^[a-z0-9][-a-z0-9]*$")
   public String storedID;
 
-  @JsonPropertyDescription("Whether the stored files go with this object. Default Retain.")
+  @JsonPropertyDescription("Whether the stored files are deleted with this object. Default Retain.")
   @OneOf({"Retain", DELETE})
   public String deletionPolicy;
 }

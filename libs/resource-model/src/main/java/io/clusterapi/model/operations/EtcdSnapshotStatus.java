@@ -16,7 +16,8 @@ public class EtcdSnapshotStatus extends ProgressStatus {
   public static final String FAILED = "Failed";
 
   @JsonPropertyDescription(
-      "How far the snapshot is. Ready and Failed are final; the condition Ready tells whether it can still be read.")
+      "Progress of the snapshot. Ready and Failed are final; the Ready condition shows whether the"
+          + " snapshot is still readable.")
   @OneOf({PENDING, RUNNING, READY, FAILED})
   public String phase;
 
@@ -28,12 +29,12 @@ public class EtcdSnapshotStatus extends ProgressStatus {
   @Size(min = 1, max = 63)
   public String keyID;
 
-  @JsonPropertyDescription("Version of the etcd member that gave the snapshot.")
+  @JsonPropertyDescription("Version of the etcd member from which the snapshot was taken.")
   @Size(max = 63)
   public String etcdVersion;
 
   @JsonPropertyDescription(
-      "Whether etcd had an alarm. The file is then stored, but no restore takes it.")
+      "Whether etcd had an active alarm. Such a snapshot is stored, but cannot be restored.")
   public Boolean holdsAlarm;
 
   @JsonPropertyDescription("The metadata.uid of the Cluster when the snapshot was taken.")

@@ -18,11 +18,15 @@ public class MaintenanceWindowSpec {
   @Size(min = 1, max = 63)
   public String timeZone;
 
-  @JsonPropertyDescription("Weekly times for replacements. Without any, only the exclusions count.")
+  @JsonPropertyDescription(
+      "Weekly periods in which Machine replacements may start. If empty, only the exclusions"
+          + " apply.")
   @Size(max = 32)
   public List<Window> windows;
 
-  @JsonPropertyDescription("Freezes. They win over every window of a selected Cluster.")
+  @JsonPropertyDescription(
+      "Freezes: periods in which no Machine replacement may start. They override every window of a"
+          + " selected Cluster.")
   @Size(max = 100)
   public List<Exclusion> exclusions;
 
@@ -31,12 +35,12 @@ public class MaintenanceWindowSpec {
     @Size(min = 1, max = 7)
     public List<@OneOf({"Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"}) String> days;
 
-    @JsonPropertyDescription("Local time at which it opens, such as 02:00.")
+    @JsonPropertyDescription("Local time at which the window opens, such as 02:00.")
     @Required
     @Size(min = 1, max = 8)
     public String start;
 
-    @JsonPropertyDescription("Elapsed time for which it stays open, from 1m to 7d.")
+    @JsonPropertyDescription("How long the window stays open, in elapsed time, from 1m to 7d.")
     @Required
     @Size(min = 1, max = 63)
     public String duration;

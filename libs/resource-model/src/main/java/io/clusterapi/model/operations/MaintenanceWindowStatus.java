@@ -5,14 +5,14 @@ import io.clusterapi.model.schema.Format;
 
 /** The state of this object's calendar. Other objects may select the same Clusters. */
 public class MaintenanceWindowStatus extends SafeguardStatus {
-  @JsonPropertyDescription("Whether it lets a replacement begin.")
+  @JsonPropertyDescription("Whether the window currently allows a Machine replacement to start.")
   public Boolean open;
 
-  @JsonPropertyDescription("When it opens next. Absent if it stays open.")
+  @JsonPropertyDescription("When the window opens next. Absent if it stays open.")
   @Format("date-time")
   public String opensAt;
 
-  @JsonPropertyDescription("When it closes next. Absent if it stays open.")
+  @JsonPropertyDescription("When the window closes next. Absent if it stays open.")
   @Format("date-time")
   public String closesAt;
 }

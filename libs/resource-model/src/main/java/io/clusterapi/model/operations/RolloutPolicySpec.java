@@ -23,11 +23,12 @@ public class RolloutPolicySpec {
   public List<Gate> gates;
 
   @JsonPropertyDescription(
-      "Time in which a Cluster must take its change and be healthy. Default 2h.")
+      "Time within which a Cluster must complete its change and become healthy. Default 2h.")
   @Size(min = 1, max = 63)
   public String progressDeadline;
 
-  @JsonPropertyDescription("Failed Clusters that do not stop the rollout yet. Default 0.")
+  @JsonPropertyDescription(
+      "Number of Clusters that may fail without stopping the rollout. Default 0.")
   @Min(0)
   @Max(100)
   public Integer maxFailures;
@@ -39,12 +40,13 @@ public class RolloutPolicySpec {
     public String name;
 
     @JsonPropertyDescription(
-        "Selects Clusters. An empty selector selects all that no earlier stage has.")
+        "Selects Clusters. An empty selector selects all that are not in an earlier stage.")
     @Required
     public LabelSelector clusterSelector;
 
     @JsonPropertyDescription(
-        "Clusters that change at once: 1 to 500, or a percentage, rounded up. Default 1.")
+        "Maximum number of Clusters that change at once: 1 to 500, or a percentage, rounded up."
+            + " Default 1.")
     public IntOrString maxConcurrent;
 
     @JsonPropertyDescription(
@@ -53,7 +55,7 @@ public class RolloutPolicySpec {
     public String soak;
 
     @JsonPropertyDescription(
-        "Automatic, the default, or Manual: each change then waits for an approval.")
+        "Automatic (the default) or Manual. With Manual, each change waits for approval.")
     @OneOf({"Automatic", "Manual"})
     public String approval;
   }
@@ -64,7 +66,7 @@ public class RolloutPolicySpec {
     @Size(min = 1, max = 316)
     public String type;
 
-    @JsonPropertyDescription("True, the default, or False.")
+    @JsonPropertyDescription("Required status of the condition: True (the default) or False.")
     @OneOf({"True", "False"})
     public String status;
   }

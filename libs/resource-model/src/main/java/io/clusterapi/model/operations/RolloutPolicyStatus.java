@@ -15,7 +15,7 @@ public class RolloutPolicyStatus extends SafeguardStatus {
   @Format("date-time")
   public String startedAt;
 
-  @JsonPropertyDescription("When the last rollout ended. Absent while one runs.")
+  @JsonPropertyDescription("When the last rollout ended. Absent while a rollout is in progress.")
   @Format("date-time")
   public String finishedAt;
 
@@ -23,11 +23,11 @@ public class RolloutPolicyStatus extends SafeguardStatus {
   @Size(max = 20)
   public List<Stage> stages;
 
-  @JsonPropertyDescription("The Clusters whose turn it is.")
+  @JsonPropertyDescription("The Clusters that are currently permitted to roll out their change.")
   public List<Permit> permits;
 
   @JsonPropertyDescription(
-      "The first 20 Clusters that failed, are unhealthy, or are held by a finding.")
+      "The first 20 Clusters that failed, are unhealthy, or are held by a pre-flight finding.")
   @Size(max = 20)
   public List<Problem> problems;
 
@@ -50,35 +50,36 @@ public class RolloutPolicyStatus extends SafeguardStatus {
         "Empty, Waiting, AwaitingApproval, Rolling, Soaking, Failed or Complete.")
     public String phase;
 
-    @JsonPropertyDescription("What the stage does or waits for.")
+    @JsonPropertyDescription("What the stage is doing or waiting for.")
     public String message;
 
     @JsonPropertyDescription(
-        "Its Clusters: the sum of upToDate, held, rolling, failed and skipped.")
+        "Number of Clusters in the stage: the sum of upToDate, held, rolling, failed and skipped.")
     public Integer clusters;
 
     @JsonPropertyDescription("Clusters without a pending change.")
     public Integer upToDate;
 
-    @JsonPropertyDescription("Clusters whose change waits.")
+    @JsonPropertyDescription("Clusters whose change is held.")
     public Integer held;
 
-    @JsonPropertyDescription("Clusters that take their change.")
+    @JsonPropertyDescription("Clusters that are rolling out their change.")
     public Integer rolling;
 
     @JsonPropertyDescription("Clusters that missed the deadline.")
     public Integer failed;
 
-    @JsonPropertyDescription("Clusters that the rollout leaves out.")
+    @JsonPropertyDescription("Clusters that the rollout skips.")
     public Integer skipped;
 
     @JsonPropertyDescription("Clusters that may change at once.")
     public Integer limit;
 
-    @JsonPropertyDescription("The id of the changes that lack an approval. An approval names it.")
+    @JsonPropertyDescription(
+        "ID of the changes that are awaiting approval. An approval must specify this ID.")
     public String changeToApprove;
 
-    @JsonPropertyDescription("When the soak ends, if the stage stays healthy.")
+    @JsonPropertyDescription("When the soak time ends, if the stage stays healthy.")
     @Format("date-time")
     public String soakUntil;
   }
@@ -93,17 +94,19 @@ public class RolloutPolicyStatus extends SafeguardStatus {
     @JsonPropertyDescription("Stage of the Cluster.")
     public String stage;
 
-    @JsonPropertyDescription("Id of the permitted change.")
+    @JsonPropertyDescription("ID of the permitted change.")
     public String change;
 
-    @JsonPropertyDescription("The request of the Cluster that this permit answers.")
+    @JsonPropertyDescription("The Cluster's rollout request for which this permit was issued.")
     public String ticket;
 
-    @JsonPropertyDescription("When the permit was given.")
+    @JsonPropertyDescription("When the permit was issued.")
     @Format("date-time")
     public String grantedAt;
 
-    @JsonPropertyDescription("The change is to cure a broken Cluster, so no pre-flight holds it.")
+    @JsonPropertyDescription(
+        "Whether the change is meant to repair a broken Cluster, so that pre-flight checks do not"
+            + " hold it.")
     public Boolean repair;
   }
 
@@ -120,7 +123,7 @@ public class RolloutPolicyStatus extends SafeguardStatus {
     @JsonPropertyDescription("DeadlineExceeded, GateFailed, PreflightFailed or PolicyConflict.")
     public String reason;
 
-    @JsonPropertyDescription("What was found.")
+    @JsonPropertyDescription("Description of the problem.")
     public String message;
   }
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 public abstract class SafeguardStatus extends ProgressStatus {
 
   @JsonPropertyDescription(
-      "Number of Clusters that it covers. The condition CoversClusters is False if there is none.")
+      "Number of Clusters that this object covers. The condition CoversClusters is False if there"
+          + " is none.")
   public Integer clusters;
 }

@@ -7,10 +7,12 @@ import io.fabric8.generator.annotation.Size;
 
 /** Where snapshots are kept, and the keys that encrypt them. */
 public class SnapshotStoreSpec {
-  @JsonPropertyDescription("An S3-compatible bucket, in place of folder.")
+  @JsonPropertyDescription("An S3-compatible bucket. Mutually exclusive with folder.")
   public S3 s3;
 
-  @JsonPropertyDescription("A folder below the operator's root for snapshots, in place of s3.")
+  @JsonPropertyDescription(
+      "A directory under the management plane's snapshot root directory. Mutually exclusive with"
+          + " s3.")
   public Folder folder;
 
   @JsonPropertyDescription("How snapshots are encrypted.")
@@ -28,7 +30,8 @@ public class SnapshotStoreSpec {
     public String endpoint;
 
     @JsonPropertyDescription(
-        "Region for signatures. Default: that in the name of an endpoint of Amazon, else us-east-1.")
+        "Region for signing requests. Defaults to the region in an Amazon endpoint's host name, or"
+            + " else us-east-1.")
     @Size(min = 1, max = 63)
     @Pattern(REGION)
     public String region;
@@ -38,13 +41,13 @@ public class SnapshotStoreSpec {
     @Size(min = 3, max = 63)
     public String bucket;
 
-    @JsonPropertyDescription("Folder in the bucket, such as backups/etcd. Default none.")
+    @JsonPropertyDescription("Key prefix in the bucket, such as backups/etcd. Default none.")
     @Size(min = 1, max = 253)
     @Pattern(PREFIX)
     public String prefix;
 
     @JsonPropertyDescription(
-        "The server's authorities as PEM text. Default: those that Java trusts.")
+        "CA certificates of the server, as PEM. Defaults to the Java trust store.")
     @Size(min = 1, max = 65536)
     public String caBundle;
 
@@ -58,7 +61,7 @@ public class SnapshotStoreSpec {
   }
 
   public static class Folder {
-    @JsonPropertyDescription("Name of the folder.")
+    @JsonPropertyDescription("Name of the directory.")
     @Required
     @Size(min = 1, max = 63)
     public String name;
@@ -66,7 +69,8 @@ public class SnapshotStoreSpec {
 
   public static class Encryption {
     @JsonPropertyDescription(
-        "The Secret whose entry keys has a key on each line. The first encrypts; all decrypt.")
+        "Secret whose entry \"keys\" has one encryption key per line. The first key encrypts new"
+            + " snapshots; all keys can decrypt.")
     @Required
     @Size(min = 1, max = 253)
     public String secretName;

@@ -11,7 +11,7 @@ public class SnapshotStoreStatus extends ProgressStatus {
 
   public static final int MOST_KEYS = 1000;
 
-  @JsonPropertyDescription("The bucket or folder, as a short text.")
+  @JsonPropertyDescription("Short description of the bucket or directory.")
   @Size(min = 1, max = 1024)
   public String location;
 

@@ -12,15 +12,17 @@ public class UpgradeCheckSpec {
   @Size(min = 1, max = 63)
   public String clusterName;
 
-  @JsonPropertyDescription("The version for the whole cluster. Default: the declared versions.")
+  @JsonPropertyDescription(
+      "Target Kubernetes version for the whole cluster. Default: the versions in the current"
+          + " specs.")
   @Size(min = 1, max = 253)
   public String version;
 
-  @JsonPropertyDescription("Versions on the way to version, whose images are checked too.")
+  @JsonPropertyDescription("Intermediate versions of the upgrade, whose images are also checked.")
   @Size(max = 10)
   public List<String> via;
 
-  @JsonPropertyDescription("The images that will replace those which templates name.")
+  @JsonPropertyDescription("Machine images that will replace those in the templates.")
   @Size(max = 500)
   public List<Image> images;
 
@@ -35,12 +37,12 @@ public class UpgradeCheckSpec {
     @Size(min = 1, max = 253)
     public String group;
 
-    @JsonPropertyDescription("The version of the check, or one of via.")
+    @JsonPropertyDescription("The version that this image is for: spec.version or one of spec.via.")
     @Required
     @Size(min = 1, max = 253)
     public String version;
 
-    @JsonPropertyDescription("The image, as the template would name it.")
+    @JsonPropertyDescription("The image, in the form that the machine template uses.")
     @Required
     @Size(min = 1, max = 1024)
     public String image;

@@ -11,7 +11,7 @@ public class UpgradeCheckStatus extends ProgressStatus {
   @Size(min = 1, max = 253)
   public String version;
 
-  @JsonPropertyDescription("The spec.run of the last run that ended.")
+  @JsonPropertyDescription("Value of spec.run for the last completed run.")
   @Size(min = 1, max = 253)
   public String run;
 

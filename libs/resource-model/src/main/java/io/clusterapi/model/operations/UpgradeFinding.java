@@ -24,12 +24,13 @@ public class UpgradeFinding {
   @Size(min = 1, max = 63)
   public String check;
 
-  @JsonPropertyDescription("Failed and Unknown hold a Cluster under a RolloutPolicy.")
+  @JsonPropertyDescription(
+      "Result of the check. Under a RolloutPolicy, Failed and Unknown hold the Cluster's change.")
   @Required
   @OneOf({PASSED, SKIPPED, WARNING, UNKNOWN, FAILED})
   public String result;
 
-  @JsonPropertyDescription("Kind and name of the object that needs the remedy.")
+  @JsonPropertyDescription("Kind and name of the object that needs to be fixed.")
   @Size(max = MAX_TEXT)
   public String object;
 
@@ -38,7 +39,7 @@ public class UpgradeFinding {
   @Size(max = MAX_TEXT)
   public String message;
 
-  @JsonPropertyDescription("What to do.")
+  @JsonPropertyDescription("How to fix the problem.")
   @Size(max = MAX_TEXT)
   public String remedy;
 

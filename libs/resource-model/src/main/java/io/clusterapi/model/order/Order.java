@@ -63,7 +63,8 @@ public record Order(HasMetadata object, String clusterName, String clusterUID) {
             found ->
                 Progress.stalled(
                     "WrongCluster",
-                    "spec.clusterUID: Cluster %s has the UID %s; name that one if you mean this Cluster"
+                    ("spec.clusterUID: Cluster %s has the UID %s; set that UID if you mean this"
+                        + " Cluster")
                         .formatted(clusterName, found.uid())));
   }
 
@@ -75,7 +76,7 @@ public record Order(HasMetadata object, String clusterName, String clusterUID) {
     return Optional.of(
         Progress.stalled(
             Orders.HELD_REASON,
-            "This %s came from a file, and may have been called off since. %s"
+            "This %s was imported from a file, and may have been canceled since. %s"
                 .formatted(
                     object.getKind(),
                     String.join(
@@ -120,7 +121,7 @@ public record Order(HasMetadata object, String clusterName, String clusterUID) {
   public Progress refuse(Progress problem) {
     return Progress.stalled(
         problem.reason(),
-        "%s. This %s will not run: delete it, and create another when the cause is gone"
+        "%s. This %s will not run: delete it, and create another after you fix the cause"
             .formatted(problem.message(), object.getKind()));
   }
 

@@ -120,7 +120,7 @@ public final class Orders {
   public static List<String> describeChoices(String kind, String namespace, String name) {
     String order = "%s %s -n %s".formatted(kind.toLowerCase(Locale.ROOT), name, namespace);
     return List.of(
-        "To drop it: kubectl delete " + order,
+        "To discard it: kubectl delete " + order,
         "To let it run: kubectl annotate %s %s-".formatted(order, HELD));
   }
 }

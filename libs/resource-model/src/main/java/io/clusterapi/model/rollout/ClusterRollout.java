@@ -61,7 +61,7 @@ public record ClusterRollout(
   public Optional<String> describeEditWait() {
     return deferred != null && closed
         ? Optional.of(
-            "Change %s waits behind change %s, which rotates credentials"
+            "Change %s is queued behind change %s, which rotates credentials"
                 .formatted(deferred.id(), change.id()))
         : describeWait();
   }

@@ -43,7 +43,7 @@ public final class HeldEdits {
         || (!declaresPause(old)
             && !isCluster(old)
             && Conditions.isTrue(Conditions.read(old), "Paused"))) {
-      warnings.add(title + " is paused. This edit reaches the Machines when you end the pause");
+      warnings.add(title + " is paused. This edit is applied to the Machines when you resume it");
     }
     return warnings;
   }
@@ -78,12 +78,14 @@ public final class HeldEdits {
     }
     if (to.getMinor() < from.getMinor()) {
       return Optional.of(
-          "spec.version %s will be held if a Machine of %s has joined. %s, as with: clusterctl upgrade undo %s"
+          ("spec.version %s will be held if a Machine with %s has already joined. %s to the older"
+              + " version, for example with: clusterctl upgrade undo %s")
               .formatted(declared, newest, WAY_BACK, cluster));
     }
     return to.getMinor() > from.getMinor() + 1
         ? Optional.of(
-            "spec.version %s skips a minor version, since the Machines run %s. Go through v%d.%d first"
+            ("spec.version %s skips a minor version, since the Machines run %s. Upgrade to v%d.%d"
+                + " first")
                 .formatted(declared, newest, from.getMajor(), from.getMinor() + 1))
         : Optional.empty();
   }

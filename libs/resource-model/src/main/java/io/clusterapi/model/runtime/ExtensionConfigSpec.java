@@ -15,7 +15,7 @@ public class ExtensionConfigSpec {
   public ClientConfig clientConfig;
 
   @JsonPropertyDescription(
-      "Selects the namespaces whose Clusters and classes it serves. Default all.")
+      "Selects the namespaces whose Clusters and ClusterClasses the extension serves. Default all.")
   public LabelSelector namespaceSelector;
 
   @JsonPropertyDescription("Values that every call passes to the extension.")
@@ -24,15 +24,17 @@ public class ExtensionConfigSpec {
   @MinProperties(1)
   public static class ClientConfig {
     @JsonPropertyDescription(
-        "Address of the extension, beginning with https://, in place of service.")
+        "URL of the extension, beginning with https://. Mutually exclusive with service.")
     @Size(min = 1, max = 512)
     public String url;
 
-    @JsonPropertyDescription("The extension's Service in the host cluster, in place of url.")
+    @JsonPropertyDescription(
+        "The extension's Service in the host cluster. Mutually exclusive with url.")
     public Service service;
 
     @JsonPropertyDescription(
-        "Authorities of the extension's certificate, as Base64 of PEM. Default those of Java.")
+        "CA certificates that verify the extension, as base64-encoded PEM. Defaults to the Java"
+            + " trust store.")
     @Size(min = 1, max = 51200)
     @Format("byte")
     public String caBundle;
@@ -49,7 +51,7 @@ public class ExtensionConfigSpec {
     @Size(min = 1, max = 63)
     public String name;
 
-    @JsonPropertyDescription("The beginning of the path of every call.")
+    @JsonPropertyDescription("Path prefix of every call.")
     @Size(min = 1, max = 512)
     public String path;
 

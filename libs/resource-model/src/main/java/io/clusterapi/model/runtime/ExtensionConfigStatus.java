@@ -26,21 +26,22 @@ public class ExtensionConfigStatus {
   public List<Handler> handlers;
 
   public static class Handler {
-    @JsonPropertyDescription("The handler's own name, a dot, and the name of the ExtensionConfig.")
+    @JsonPropertyDescription("Name of the handler, as HANDLER.EXTENSIONCONFIG.")
     @Required
     @Size(min = 1, max = 512)
     public String name;
 
-    @JsonPropertyDescription("The hook that it answers.")
+    @JsonPropertyDescription("The hook that the handler implements.")
     @Required
     public RequestHook requestHook;
 
-    @JsonPropertyDescription("Longest time of a call, in seconds.")
+    @JsonPropertyDescription("Timeout of a call, in seconds.")
     @Min(1)
     public Integer timeoutSeconds;
 
     @JsonPropertyDescription(
-        "Ignore lets a call without an answer pass. An answer of Failure never passes.")
+        "With Ignore, a call that gets no response is ignored. A Failure response is never"
+            + " ignored.")
     @OneOf({"Ignore", "Fail"})
     public String failurePolicy;
   }

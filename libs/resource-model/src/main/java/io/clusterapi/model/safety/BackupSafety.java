@@ -34,7 +34,7 @@ public record BackupSafety(
           case Disabled ->
               "No backup is scheduled. Set capi.backup.directory or capi.backup.s3.bucket.";
           case Unread -> "The age of the last good backup is unknown.";
-          case Empty -> "Scheduled backups begin when the plane has its first object.";
+          case Empty -> "Scheduled backups begin when the management plane has its first object.";
           case Active ->
               age.map(
                       found ->

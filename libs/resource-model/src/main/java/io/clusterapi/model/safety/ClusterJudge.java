@@ -72,7 +72,7 @@ final class ClusterJudge {
     }
     if (cluster.unavailable && !cluster.deleting) {
       // The verdict is about safeguards, and a rollout may make a cluster unavailable for a moment.
-      find(Safe, "NotAvailable", "It is not available.", describe());
+      find(Safe, "NotAvailable", "The cluster is not available.", describe());
     }
     findings.sort(Comparator.comparing(Finding::verdict));
     return new Row(
@@ -105,8 +105,10 @@ final class ClusterJudge {
     if (!canHaveSnapshots()) {
       String why =
           cluster.usesKubeadm()
-              ? "Its etcd is external, so it gets no snapshots. Back up etcd where it runs."
-              : "Only a KubeadmControlPlane gets snapshots. Back up its etcd with other tools.";
+              ? "The cluster uses an external etcd, so no snapshots are taken. Back up etcd where"
+                  + " it runs."
+              : "Snapshots require a KubeadmControlPlane. Back up this cluster's etcd with other"
+                  + " tools.";
       return cell(find(Warning, "SnapshotsNotSupported", why, describe()), "external");
     }
     if (isUnread(EtcdSnapshot.class)) {
@@ -173,7 +175,8 @@ final class ClusterJudge {
           find(
               Warning,
               "NoSchedule",
-              "No EtcdSnapshotSchedule selects it. Create one, or label the Cluster for one.",
+              "No EtcdSnapshotSchedule selects the cluster. Create one, or label the Cluster to"
+                  + " match one.",
               "clusterctl snapshot schedules -n " + cluster.namespace),
           "none");
     }
@@ -212,7 +215,8 @@ final class ClusterJudge {
         "kubectl annotate cluster %s -n %s --overwrite %s=true"
             .formatted(cluster.name, cluster.namespace, Protection.ANNOTATION);
     if ("true".equals(cluster.labels.get(Protection.ANNOTATION))) {
-      String why = "It has deletion protection as a label, which protects nothing.";
+      String why =
+          "Deletion protection is set as a label, which has no effect. Use the annotation.";
       return cell(find(Unsafe, "ProtectionIsALabel", why, annotate), "no");
     }
     return cell(find(Warning, "NotProtected", "It has no deletion protection.", annotate), "no");
@@ -220,7 +224,9 @@ final class ClusterJudge {
 
   private Cell checkDeletion() {
     if (cluster.deleting) {
-      return cell(find(Warning, "Deleting", "It is being deleted.", describe()), "running");
+      return cell(find(Warning, "Deleting",
+          "The cluster is being deleted.",
+          describe()), "running");
     }
     if (isUnread(DeletionRequest.class)) {
       return UNKNOWN;
@@ -232,13 +238,13 @@ final class ClusterJudge {
     String request = "DeletionRequest " + deletion.name();
     String cancel = command("delete cluster") + " --cancel";
     if (deletion.progress().isStalled()) {
-      String why = request + " waits to delete it. " + deletion.progress().message();
+      String why = request + " is waiting to delete the cluster. " + deletion.progress().message();
       return new Cell(
           find(Warning, "DeletionWaits", why, cancel), "waits", deletion.name(), deletion.at());
     }
     boolean ahead = deletion.at() != null && deletion.at().isAfter(around.now());
     String why =
-        "%s deletes it %s. You can call that off."
+        "%s will delete the cluster %s. You can cancel the deletion."
             .formatted(request, ahead ? "at " + deletion.at() : "soon");
     return new Cell(
         find(Unsafe, "DeletionScheduled", why, cancel),
@@ -266,7 +272,8 @@ final class ClusterJudge {
           find(
               Warning,
               "RotationRests",
-              "%s rests after %s, so the old keys still work. Fetch your kubeconfigs again before you go on."
+              ("%s is paused after phase %s, so the old credentials still work. Fetch your"
+                  + " kubeconfigs again before you continue.")
                   .formatted(subject, phase),
               command("rotate cluster")
                   + (phase.equals(CredentialRotationSpec.TRUST) ? " --to switch" : " --to retire"));
@@ -298,7 +305,7 @@ final class ClusterJudge {
     CertificateEnd first = cluster.certificate;
     boolean partial = isUnread(KubeadmControlPlane.class) || isUnread(Machine.class);
     if (first == null) {
-      String why = "Its control plane has not reported when its certificates end.";
+      String why = "Its control plane has not reported when its certificates expire.";
       return partial
           ? UNKNOWN
           : cell(find(Unknown, "CertificatesUnknown", why, describe()), UNKNOWN.text());
@@ -310,7 +317,8 @@ final class ClusterJudge {
     }
     if (cluster.undatedMachine != null && !tooShort) {
       String why =
-          "The plane has not read when the certificates of Machine %s end, so it cannot renew them in time."
+          ("The management plane has not read when the certificates of Machine %s expire, so it"
+              + " cannot renew them in time.")
               .formatted(cluster.undatedMachine);
       return cell(find(Unknown, "CertificatesUnknown", why, describe()), UNKNOWN.text());
     }
@@ -321,7 +329,8 @@ final class ClusterJudge {
               tooShort ? Unsafe : Warning,
               "CertificateEnds",
               "The certificate of %s %s at %s."
-                  .formatted(first.holder(), left.isNegative() ? "ended" : "ends", first.end()),
+                  .formatted(
+                      first.holder(), left.isNegative() ? "expired" : "expires", first.end()),
               // Neither a rollout nor a rotation works in a cluster that has expired.
               left.isNegative() ? describe() : renewal(first));
     }
@@ -361,8 +370,8 @@ final class ClusterJudge {
     if (cluster.paused) {
       String why =
           cluster.isManaged()
-              ? "It is paused, so it gets no changes, and its kubeconfig is not renewed."
-              : "It is paused, so it gets no snapshots, repairs or new certificates.";
+              ? "The cluster is paused, so it gets no changes, and its kubeconfig is not renewed."
+              : "The cluster is paused, so it gets no snapshots, repairs or new certificates.";
       return cell(find(Warning, "Paused", why, describe()), "paused");
     }
     if (cluster.usesKubeadm() && isUnread(EtcdRestore.class)) {

@@ -59,7 +59,8 @@ final class IdleSafeguards {
           new Finding(
               Verdict.Unknown,
               "NotCounted",
-              "It has not counted its Clusters. That takes a moment, and release 0.5 or newer.",
+              "Its status does not yet show which Clusters it selects. This takes a moment, and"
+                  + " requires release 0.5 or newer.",
               "kubectl get %s %s -n %s"
                   .formatted(kind.singular(), name(safeguard), namespace(safeguard))));
     }
@@ -94,7 +95,8 @@ final class IdleSafeguards {
           new Finding(
               Verdict.Warning,
               "NeverCloses",
-              "It never closes again, so it holds no change. Give it new times, or delete it.",
+              "The window never closes again, so it will not hold any change. Update its times, or"
+                  + " delete it.",
               "kubectl edit maintenancewindow %s -n %s"
                   .formatted(name(safeguard), namespace(safeguard))));
     }

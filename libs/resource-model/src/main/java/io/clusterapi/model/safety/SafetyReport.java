@@ -46,7 +46,7 @@ public record SafetyReport(
         limit.isPresent() ? Verdict.worst(Stream.of(verdict, backup.verdict())) : verdict,
         backup.verdict() == Verdict.Safe
             ? summary
-            : summary + " Look at the management plane's backup.",
+            : summary + " Check the management plane's backup.",
         checkedAt,
         clusters,
         safeguards,

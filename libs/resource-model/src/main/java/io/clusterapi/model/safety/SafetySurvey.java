@@ -172,7 +172,7 @@ public final class SafetySurvey {
         if (!optional) {
           gaps.add(new Gap(type, namespace));
         }
-        String effect = optional ? "The verdicts leave out running restores. " : "";
+        String effect = optional ? "The results do not include running restores. " : "";
         unread.add(new Unread(kind.kind(), namespace, effect + refusal.getMessage()));
       }
     }

@@ -24,7 +24,7 @@ public enum GoType {
         return Optional.empty();
       }
       return Optional.of(
-          "must be a time as in RFC 3339, such as "
+          "must be an RFC 3339 time, such as "
               + nearest(value).asText("2026-01-31T12:00:00Z"));
     }
 
@@ -50,7 +50,7 @@ public enum GoType {
     public Optional<String> problem(JsonNode value) {
       return value.asText().length() % 4 == 0
           ? Optional.empty()
-          : Optional.of("must be base64, filled with = to a multiple of 4 characters");
+          : Optional.of("must be base64, padded with = to a multiple of 4 characters");
     }
 
     @Override

@@ -54,7 +54,7 @@ final class SchemaKeywords {
           "maxItems",
           "minProperties",
           "maxProperties" ->
-          unless(value.isIntegralNumber() && value.canConvertToLong(), "an integer of 64 bits");
+          unless(value.isIntegralNumber() && value.canConvertToLong(), "a 64-bit integer");
       case "uniqueItems",
           "exclusiveMinimum",
           "exclusiveMaximum",

@@ -74,15 +74,16 @@ final class Validation {
     }
     if (schema.anyOf != null && schema.anyOf.stream().noneMatch(one -> fits(value, one))) {
       errors.add(
-          FieldError.invalid(path.toString(), value, "must fit one of the schemas in anyOf"));
+          FieldError.invalid(path.toString(), value, "must match one of the schemas in anyOf"));
     }
     if (schema.oneOf != null
         && schema.oneOf.stream().filter(one -> fits(value, one)).count() != 1) {
       errors.add(
-          FieldError.invalid(path.toString(), value, "must fit exactly one schema in oneOf"));
+          FieldError.invalid(path.toString(), value, "must match exactly one schema in oneOf"));
     }
     if (schema.not != null && fits(value, schema.not)) {
-      errors.add(FieldError.invalid(path.toString(), value, "must not fit the schema in not"));
+      errors.add(FieldError.invalid(path.toString(), value,
+          "must not match the schema in \"not\""));
     }
   }
 

@@ -30,7 +30,7 @@ record GroupWaits(Facts facts) {
     return available.message().equals(Phrases.NO_HOST)
         ? wait.detail(Phrases.NO_HOST)
             .then(
-                "Delete its Machines, so that new ones use the external etcd. This lists them",
+                "Delete its Machines, so that new ones use the external etcd. To list them",
                 "kubectl get machines -n %s -l %s=%s,%s"
                     .formatted(
                         Facts.word(Facts.namespace(plane)),
@@ -47,14 +47,14 @@ record GroupWaits(Facts facts) {
             "CertificatesAvailable",
             Cause.CertificatesUnusable,
             "The control plane lacks usable certificates",
-            "Put back or correct the Secret that the message names")
+            "Restore or correct the Secret named in the message")
         .or(
             () ->
                 ofControlPlane(
                     "MachinesAdopted",
                     Cause.AdoptionRefused,
                     "The control plane cannot adopt some Machines",
-                    "Correct or delete the Machines that the message names"));
+                    "Correct or delete the Machines named in the message"));
   }
 
   Optional<Wait> findFailingAddOns() {
@@ -62,7 +62,7 @@ record GroupWaits(Facts facts) {
         "AddOnsUpToDate",
         Cause.AddOnsFail,
         "The control plane cannot update an add-on",
-        "Correct the add-on in the cluster. The control plane tries again");
+        "Correct the add-on in the cluster. The update is retried automatically");
   }
 
   private Optional<Wait> ofControlPlane(String type, Cause cause, String text, String advice) {
@@ -96,12 +96,14 @@ record GroupWaits(Facts facts) {
         .findLine(Phrases.NO_WAY_BACK)
         .map(
             line ->
-                Wait.of(Cause.Downgrade, "The control plane refuses an older version")
+                Wait.of(Cause.Downgrade,
+                    "The control plane cannot be downgraded to an older version")
                     .detail(
                         line.substring(0, line.indexOf(Phrases.NO_WAY_BACK)) + Phrases.NO_WAY_BACK)
-                    .then("Declare the newer version again", facts.editSourceOf(plane))
+                    .then("Set the newer version again", facts.editSourceOf(plane))
                     .then(
-                        "To go back to the snapshot from before", facts.clusterctl("upgrade undo")))
+                        "To roll back to the snapshot taken before the upgrade",
+                        facts.clusterctl("upgrade undo")))
         .or(
             () ->
                 rolling
@@ -113,7 +115,8 @@ record GroupWaits(Facts facts) {
                                     "The upgrade waits for its snapshot")
                                 .detail(line)
                                 .then(
-                                    "If the snapshot fails, repair its store. This shows both",
+                                    "If the snapshot fails, fix its SnapshotStore. To see the"
+                                        + " state of both",
                                     facts.clusterctl("snapshot list"))))
         .map(wait -> wait.about(plane).since(rolling.since()));
   }
@@ -128,7 +131,7 @@ record GroupWaits(Facts facts) {
                     .about(group)
                     .because(rolling)
                     .then(
-                        "Delete its old Machines one after the other. This lists them",
+                        "Delete its old Machines one at a time. To list them",
                         "kubectl get machines -n %s -l %s=%s"
                             .formatted(
                                 Facts.word(Facts.namespace(group)),
@@ -165,7 +168,7 @@ record GroupWaits(Facts facts) {
                             .about(group)
                             .because(scaling)
                             .then(
-                                "If this lasts, remove the cause that the object names",
+                                "If this persists, fix the cause shown in the object's status",
                                 Facts.kubectl("describe", group))));
   }
 

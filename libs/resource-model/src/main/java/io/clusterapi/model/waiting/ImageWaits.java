@@ -25,11 +25,11 @@ final class ImageWaits {
     Wait wait =
         Wait.of(
                 Cause.ImageMismatch,
-                "The image %sof %s has another Kubernetes version"
+                "The image %sof %s has a different Kubernetes version"
                     .formatted(image.map(name -> name + " ").orElse(""), who))
             .about(machine)
             .then(
-                "Name a machine template with an image of " + declared,
+                "Reference a machine template with an image for " + declared,
                 facts.editSourceOf(machine));
     Reported fault = Reported.of(machine, Fault.TYPE);
     if (fault.cause() == Cause.ImageMismatch) {
@@ -42,7 +42,8 @@ final class ImageWaits {
         .map(
             any ->
                 wait.detail(
-                        "Its Node has not joined, and the image is named after another minor version")
+                        "Its Node has not joined, and the image name indicates a different minor"
+                            + " version")
                     .since(Facts.created(machine)));
   }
 }

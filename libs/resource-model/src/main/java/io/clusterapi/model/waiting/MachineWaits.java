@@ -137,7 +137,7 @@ final class MachineWaits {
       return Optional.empty();
     }
     Wait wait =
-        Wait.of(Cause.RepairBlocked, WHO + " is unhealthy, and nothing replaces it")
+        Wait.of(Cause.RepairBlocked, WHO + " is unhealthy, and is not being replaced")
             .about(machine)
             .since(check.since());
     Reported repair = Reported.of(machine, "OwnerRemediated");
@@ -151,7 +151,9 @@ final class MachineWaits {
                 .map(limit -> wait.detail(check.sentence() + ". " + limit.sentence()));
     return blocked.map(
         found ->
-            found.then("Repair its host, or delete the Machine", Facts.kubectl("delete", machine)));
+            found.then(
+                "Repair its instance, or delete the Machine",
+                Facts.kubectl("delete", machine)));
   }
 
   private static Optional<Wait> broken(ObjectNode machine) {
@@ -160,10 +162,10 @@ final class MachineWaits {
     Reported check = Reported.of(machine, "HealthCheckSucceeded");
     if (fault.cause() == Cause.NodeLost) {
       return Optional.of(
-          Wait.of(Cause.NodeLost, "The Node of " + WHO + " is gone or silent")
+          Wait.of(Cause.NodeLost, "The Node of " + WHO + " is missing or not responding")
               .about(machine)
               .because(fault)
-              .then("Check its host and its kubelet, or delete the Machine", delete));
+              .then("Check its instance and its kubelet, or delete the Machine", delete));
     }
     if (check.status().equals(Conditions.FALSE)) {
       return Optional.of(
@@ -178,11 +180,11 @@ final class MachineWaits {
         .filter(any -> Trouble.among(machine, Stream.of(fault)).isEmpty())
         .map(
             any ->
-                Wait.of(Cause.ProviderFault, "The provider reports a fault of " + WHO)
+                Wait.of(Cause.ProviderFault, "The provider reports a failure of " + WHO)
                     .about(machine)
                     .detail(fault.withReason())
                     .since(fault.since())
-                    .then("Repair its host, or delete the Machine", delete));
+                    .then("Repair its instance, or delete the Machine", delete));
   }
 
   private Wait starting(ObjectNode machine, Optional<ObjectNode> host) {
@@ -201,7 +203,7 @@ final class MachineWaits {
           .because(node)
           .then(
               node.reason().equals("NodeNotReady")
-                  ? "If the cluster has no network plug-in, install one. This shows the Node's state"
+                  ? "If the cluster has no CNI plugin, install one. To see the Node's state"
                   : Waits.BY_ITSELF,
               look);
     } else if (!bootstrap.isTrue()) {
@@ -210,7 +212,7 @@ final class MachineWaits {
               .because(bootstrap);
     } else if (!infrastructure.isTrue()) {
       wait =
-          Wait.of(Cause.HostPending, WHO + " waits for its host to start and boot")
+          Wait.of(Cause.HostPending, WHO + " waits for its instance to start and boot")
               .because(host.flatMap(Waits::findStep).orElse(infrastructure));
     } else {
       wait =
@@ -223,7 +225,8 @@ final class MachineWaits {
         .since(Facts.created(machine))
         .then(
             overdue
-                ? "The Node is overdue. Read the instance's boot log, and check its image and its network"
+                ? "The Node should have joined by now. Read the instance's boot log, and check its"
+                    + " image and its network"
                 : Waits.BY_ITSELF,
             look);
   }
@@ -240,17 +243,20 @@ final class MachineWaits {
                       ? "pre-drain."
                       : "pre-terminate.");
           case SuccessorPending ->
-              Wait.of(Cause.SuccessorPending, WHO + " stays until the control plane can spare it")
+              Wait.of(Cause.SuccessorPending, WHO +
+                  " is kept until the control plane can safely remove it")
                   .then(Waits.BY_ITSELF, look);
           case Draining ->
               Wait.of(Cause.Draining, WHO + " waits for the Pods to leave its Node")
-                  .then("If Pods stay, make room for them, or relax their disruption budget", look)
                   .then(
-                      "To end the Pods without a drain",
+                      "If Pods remain, add capacity for them, or relax their disruption budget",
+                      look)
+                  .then(
+                      "To skip the drain and terminate the Pods",
                       annotate(machine, "machine.cluster.x-k8s.io/exclude-node-draining=true"));
           case VolumesAttached ->
               Wait.of(Cause.VolumesAttached, WHO + " waits for its volumes to detach")
-                  .then("If they stay, check the cluster's CSI driver", look);
+                  .then("If they stay attached, check the cluster's CSI driver", look);
           default -> deleting(machine);
         };
     return wait.about(machine).because(deleting).since(Facts.deleted(machine));
@@ -266,9 +272,9 @@ final class MachineWaits {
         .findFirst()
         .map(
             hook ->
-                Wait.of(Cause.DeletionHook, "A hook holds the deletion of " + WHO)
+                Wait.of(Cause.DeletionHook, "A hook is blocking the deletion of " + WHO)
                     .then(
-                        "Wait for the owner of the hook. To go on without it",
+                        "Wait for the owner of the hook. To continue without it",
                         annotate(machine, hook + "-")))
         .orElseGet(() -> deleting(machine));
   }

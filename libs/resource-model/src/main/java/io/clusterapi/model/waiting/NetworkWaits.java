@@ -44,7 +44,7 @@ final class NetworkWaits {
         ? find(
             machine,
             Cause.NetworkPluginMissing,
-            "No network plug-in runs in the cluster, so " + who + " cannot become ready")
+            "No CNI plugin is running in the cluster, so " + who + " cannot become ready")
         : Optional.empty();
   }
 
@@ -69,7 +69,7 @@ final class NetworkWaits {
                                 .about(machine)
                                 .because(ready)
                                 .then(
-                                    "Do what the message says. This shows all charts",
+                                    "Fix the problem described in the message. To list all charts",
                                     listReleases()))
                     .stream())
         .findFirst();
@@ -78,7 +78,9 @@ final class NetworkWaits {
   /** A Node counts as joined only when its cloud controller has named it. */
   Wait adviseOnJoin(Wait wait) {
     return wait.cause() == Cause.NodePending && !worksSomewhere && !namedPlugin().isEmpty()
-        ? wait.then("A Node may need its cloud controller. This shows the charts", listReleases())
+        ? wait.then(
+            "The Node may need the cloud controller manager. To list the charts",
+            listReleases())
         : wait;
   }
 
@@ -93,7 +95,7 @@ final class NetworkWaits {
   }
 
   Optional<Wait> findStarting(ObjectNode machine, String who) {
-    return find(machine, Cause.NodeNotReady, who + " waits for a network plug-in on its Node");
+    return find(machine, Cause.NodeNotReady, who + " waits for a CNI plugin on its Node");
   }
 
   private Optional<Wait> find(ObjectNode machine, Cause cause, String text) {
@@ -107,15 +109,17 @@ final class NetworkWaits {
         wait.then(
             "Get the cluster's kubeconfig", facts.clusterctl("get kubeconfig") + " > " + file);
     if (!Set.of("", "none").contains(namedPlugin())) {
-      advised = advised.then("A chart brings the plug-in. This shows its state", listReleases());
+      advised = advised.then(
+          "A Helm chart installs the CNI plugin. To see its state",
+          listReleases());
     } else if (!worksSomewhere) {
       advised =
           advised.then(
-              "If the cluster has no plug-in, apply the manifest of one, such as Calico or Cilium",
+              "If the cluster has no CNI plugin, install one, such as Calico or Cilium",
               kubectl + " apply -f network-plugin.yaml");
     }
     return advised.then(
-        "If an installed plug-in does not start, look at its Pods",
+        "If the CNI plugin is installed but does not start, check its Pods",
         kubectl + " get pods -A -o wide");
   }
 

@@ -27,7 +27,7 @@ record OrderWaits(Facts facts) {
     Wait wait =
         isStalled(restore)
             ? Wait.of(Cause.RestoreStalled, "The restore of the snapshot " + snapshot + " is stuck")
-                .then("Remove the cause, and the restore goes on", look)
+                .then("Fix the cause, and the restore continues", look)
                 .then(
                     "To begin another restore",
                     facts.clusterctl("snapshot restore") + " --take-over")
@@ -49,19 +49,19 @@ record OrderWaits(Facts facts) {
     String look = Facts.kubectl("describe", rotation);
     Reported state = state(rotation);
     if (isStalled(rotation)) {
-      return Wait.of(Cause.RotationStalled, "The rotation of the keys is stuck in phase " + phase)
+      return Wait.of(Cause.RotationStalled, "The credential rotation is stuck in phase " + phase)
           .because(state)
-          .then("Remove the cause, and the rotation goes on", look);
+          .then("Fix the cause, and the rotation continues", look);
     }
     if (state.isTrue()) {
-      return Wait.of(Cause.RotationAtRest, "The rotation of the keys rests after phase " + phase)
-          .detail("The cluster still trusts its old keys")
+      return Wait.of(Cause.RotationAtRest, "The credential rotation is paused after phase " + phase)
+          .detail("The cluster still trusts its old credentials")
           .since(state.since())
           .then(
-              "Fetch the cluster's kubeconfigs again, then go on",
+              "Fetch the cluster's kubeconfigs again, then continue",
               rotate + (phase.equals(CredentialRotationSpec.TRUST) ? "switch" : "retire"));
     }
-    return Wait.of(Cause.Rotating, "The rotation of the keys is in phase " + phase)
+    return Wait.of(Cause.Rotating, "The credential rotation is in phase " + phase)
         .because(state)
         .then(Waits.BY_ITSELF, look);
   }
@@ -72,10 +72,11 @@ record OrderWaits(Facts facts) {
         .findFirst()
         .map(
             order ->
-                Wait.of(Cause.OrderHeld, Facts.title(order) + " came from a file, and is held")
+                Wait.of(Cause.OrderHeld, Facts.title(order) +
+                    " was imported from a file, and is held")
                     .about(order)
                     .since(Facts.created(order))
-                    .then("To drop it", Facts.kubectl("delete", order))
+                    .then("To discard it", Facts.kubectl("delete", order))
                     .then(
                         "To let it run",
                         Facts.kubectl("annotate", order) + " " + Orders.HELD + "-"));

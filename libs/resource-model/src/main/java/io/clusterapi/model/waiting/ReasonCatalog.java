@@ -91,7 +91,7 @@ public final class ReasonCatalog {
     String[] cells = line.split("\\|", -1);
     if (cells.length != 4 || !List.of("fault", "-").contains(cells[2].strip())) {
       throw new IllegalStateException(
-          "Wanted 'reason | cause or - | fault or - | sentence', found: " + line);
+          "Expected 'reason | cause or - | fault or - | sentence', found: " + line);
     }
     String cause = cells[1].strip();
     return new Entry(

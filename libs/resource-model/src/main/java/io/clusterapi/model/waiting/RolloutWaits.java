@@ -107,8 +107,9 @@ final class RolloutWaits {
                 .formatted(policyTitle(), gate.getKey(), gate.getValue()))
         .about(facts.cluster())
         .because(condition)
-        .detail(condition.status().isEmpty() ? "The Cluster lacks it" : condition.withReason())
-        .then("Remove the cause. To go on without this Cluster", facts.clusterctl("rollout skip"));
+        .detail(condition.status().isEmpty() ?
+            "The Cluster does not have this condition" : condition.withReason())
+        .then("Fix the cause. To continue without this Cluster", facts.clusterctl("rollout skip"));
   }
 
   private Optional<Wait> findUnknownGate() {
@@ -133,13 +134,13 @@ final class RolloutWaits {
       case PolicyUnclear -> unclear(held).detail(says);
       case Paused -> paused(held);
       case PreflightFailed ->
-          Wait.of(Cause.PreflightFailed, held + " by its pre-flight")
+          Wait.of(Cause.PreflightFailed, held + " by its pre-flight checks")
               .about(facts.cluster())
               .detail(says)
-              .then("Follow the remedy of each finding. This shows them", preflight())
+              .then("Fix the reported findings. To list them", preflight())
               .then("To accept all findings", waiver());
       case PreflightRunning ->
-          Wait.of(Cause.PreflightRunning, held + " until its pre-flight has run")
+          Wait.of(Cause.PreflightRunning, held + " until its pre-flight checks have run")
               .about(facts.cluster())
               .detail(says)
               .then(Waits.BY_ITSELF, preflight());
@@ -168,7 +169,7 @@ final class RolloutWaits {
     Wait wait =
         freeze.isPresent()
             ? Wait.of(Cause.Freeze, held + " by a freeze")
-            : Wait.of(Cause.WindowClosed, held + " until its window opens");
+            : Wait.of(Cause.WindowClosed, held + " until its maintenance window opens");
     return Optional.of(
         wait.about(reference(WINDOW, name))
             .detail(
@@ -182,10 +183,10 @@ final class RolloutWaits {
 
   /** The windows are unreadable, or the moment is past. */
   private Wait unseenWindow(String held, String says) {
-    return Wait.of(Cause.WindowClosed, held + " until its window opens")
+    return Wait.of(Cause.WindowClosed, held + " until its maintenance window opens")
         .detail(says)
         .then(
-            "Wait until then, or change the window. This lists the windows",
+            "Wait until then, or change the window. To list the windows",
             "kubectl get maintenancewindows -n " + Facts.word(metadata.getNamespace()));
   }
 
@@ -223,8 +224,8 @@ final class RolloutWaits {
         Facts.word(problem.path("name").asText())
             + " -n "
             + Facts.word(problem.path("namespace").asText());
-    return wait.then("See what stops that Cluster", "clusterctl describe cluster " + culprit)
-        .then("To go on without it", "clusterctl rollout skip " + culprit);
+    return wait.then("See what is blocking that Cluster", "clusterctl describe cluster " + culprit)
+        .then("To continue without it", "clusterctl rollout skip " + culprit);
   }
 
   private Wait paused(String held) {
@@ -248,7 +249,7 @@ final class RolloutWaits {
 
   private Optional<Wait> forecastStage(String held) {
     if (stage("/spec/stages").path("approval").asText().equals(Rollouts.MANUAL)) {
-      return Optional.of(approval(held).then("Approve it once it waits", approve("")));
+      return Optional.of(approval(held).then("Approve the change once it is pending", approve("")));
     }
     return policyKey.isEmpty()
         ? Optional.empty()
@@ -280,14 +281,15 @@ final class RolloutWaits {
     return Wait.of(Cause.Turn, held + " until its turn")
         .about(reference(POLICY, policyName()))
         .detail(ahead.isEmpty() ? says : says + ". The rollout is at " + ahead)
-        .then("To let it go before the earlier stages", facts.clusterctl("rollout release"));
+        .then("To release it ahead of the earlier stages", facts.clusterctl("rollout release"));
   }
 
   private Wait unclear(String held) {
-    return Wait.of(Cause.PolicyUnclear, held + ", because the Cluster has no single RolloutPolicy")
+    return Wait.of(Cause.PolicyUnclear, held +
+        ", because the Cluster's RolloutPolicy cannot be determined")
         .about(facts.cluster())
         .then(
-            "Correct the policies, or the Cluster's labels and annotations. This lists the policies",
+            "Correct the policies, or the Cluster's labels and annotations. To list the policies",
             "kubectl get rolloutpolicies -n " + Facts.word(metadata.getNamespace()));
   }
 
@@ -308,7 +310,7 @@ final class RolloutWaits {
 
   private static String describe(PendingChange change) {
     if (change.rotates()) {
-      return "The rotation of the keys";
+      return "The credential rotation";
     }
     return change.version() == null || change.version().isEmpty()
         ? "A change of %d machine%s".formatted(change.machines(), change.machines() == 1 ? "" : "s")

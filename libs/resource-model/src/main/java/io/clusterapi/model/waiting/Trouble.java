@@ -97,30 +97,36 @@ record Trouble(Cause cause, JsonNode object, Reported condition) {
           case CredentialsRefused ->
               Wait.of(cause, "The provider has no working credentials for " + who)
                   .then(
-                      "Correct the credentials or their rights. This shows which identity is in use",
+                      "Correct the credentials or their permissions. To see which identity is in"
+                          + " use",
                       facts
                           .infrastructure()
                           .map(one -> Facts.kubectl("describe", one))
                           .orElse(look));
           case CloudAccountMismatch ->
-              Wait.of(cause, "The provider reaches a cloud account without the resources of " + who)
+              Wait.of(cause,
+                  "The provider is using a cloud account that does not contain the resources of "
+                      + who)
                   .then(
-                      "Correct the credentials or the endpoint. The machines may still run, so do not restore or replace them. This shows which identity is in use",
+                      "Correct the credentials or the endpoint. The machines may still be running,"
+                          + " so do not restore or replace them. To see which identity is in use",
                       look);
           case QuotaExceeded ->
-              Wait.of(cause, "A quota of the cloud stops " + who)
-                  .then("Raise the quota, or free some of it. The provider tries again", look);
+              Wait.of(cause, "A cloud quota is blocking " + who)
+                  .then(
+                      "Raise the quota, or free some of it. The provider retries automatically",
+                      look);
           case NoCapacity ->
               Wait.of(cause, "There is no capacity for " + who)
                   .then(
                       "Wait for capacity, or choose another machine type, failure domain or pool",
                       facts.editSourceOf(subject));
           case RequestRefused ->
-              Wait.of(cause, "The provider cannot make " + who + " as it is declared")
+              Wait.of(cause, "The provider cannot create " + who + " as specified")
                   .then(
                       machine
-                          ? "Copy the machine template, correct the copy, and name it here"
-                          : "Correct the field that the message names",
+                          ? "Copy the machine template, correct the copy, and reference the copy"
+                          : "Correct the field named in the message",
                       facts.editSourceOf(subject));
           case BootstrapFailed ->
               adviseOnBootstrap(
@@ -129,28 +135,31 @@ record Trouble(Cause cause, JsonNode object, Reported condition) {
                   replace,
                   facts);
           case HostStopped ->
-              Wait.of(cause, "The host of " + who + " is stopped")
-                  .then("Start the host in the cloud, or delete the Machine", replace);
+              Wait.of(cause, "The instance of " + who + " is stopped")
+                  .then("Start the instance in the cloud, or delete the Machine", replace);
           case HostGone ->
               machine
-                  ? Wait.of(cause, "The host of " + who + " is gone")
+                  ? Wait.of(cause, "The instance of " + who + " is gone")
                       .then("To have it replaced, delete the Machine", replace)
-                  : Wait.of(cause, "A part of " + who + " is gone").then("See which", look);
+                  : Wait.of(cause,
+                      "A cloud resource of " + who + " is gone").then("To see which one", look);
           case KindNotServed ->
-              Wait.of(cause, "No provider serves a kind that " + who + " names")
-                  .then("Run that provider, or name another kind", facts.editSourceOf(subject));
+              Wait.of(cause, "No provider serves a kind that " + who + " references")
+                  .then(
+                      "Run that provider, or reference another kind",
+                      facts.editSourceOf(subject));
           case ObjectMissing ->
               Wait.of(cause, who + " needs an object that does not exist")
-                  .then("Create that object, or name another", facts.editSourceOf(subject));
+                  .then("Create that object, or reference another", facts.editSourceOf(subject));
           case PlanningFails ->
-              Wait.of(cause, "A service fails to plan " + who)
+              Wait.of(cause, "A controller fails to reconcile " + who)
                   .then("Read the log of the service that owns this object", look);
           case CloudCallFails ->
-              Wait.of(cause, "The provider tries a call for " + who + " again")
-                  .then("If this lasts, remove the cause that the object names", look);
+              Wait.of(cause, "The provider is retrying a failed call for " + who)
+                  .then("If this persists, fix the cause shown in the object's status", look);
           default ->
-              Wait.of(cause, "The provider reports a fault of " + who)
-                  .then("Remove the cause that the object names", look);
+              Wait.of(cause, "The provider reports a failure of " + who)
+                  .then("Fix the cause shown in the object's status", look);
         };
     return wait.about(subject).detail(condition.withReason()).since(condition.since());
   }
@@ -162,15 +171,16 @@ record Trouble(Cause cause, JsonNode object, Reported condition) {
     }
     Wait advised =
         wait.then(
-            "If kubeadm has timed out, read the API server's log in /var/log/pods on the host."
-                + " Correct the cause, then delete the Machine. Leave its host alone: it may be a member of etcd",
+            "If kubeadm has timed out, read the API server's log in /var/log/pods on the instance."
+                + " Correct the cause, then delete the Machine. Do not delete the instance"
+                + " directly: it may be an etcd member",
             replace);
     String running =
         facts.controlPlane().map(plane -> plane.at("/status/version").asText()).orElse("");
     return running.isEmpty() || running.equals(subject.at("/spec/version").asText())
         ? advised
         : advised.then(
-            "To give up the upgrade instead, look at this plan",
+            "To roll back the upgrade instead, review this plan",
             facts.clusterctl("upgrade undo") + " --dry-run");
   }
 

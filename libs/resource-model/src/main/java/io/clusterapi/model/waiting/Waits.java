@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * and one problem causes others. The order of the rules leads to the first cause.
  */
 public final class Waits {
-  static final String BY_ITSELF = "It continues by itself. If it takes too long, look closer";
+  static final String BY_ITSELF = "No action is needed. If it takes too long, check the details";
 
   /** The usual state of these conditions is False. */
   private static final Set<String> ACTIVITIES =
@@ -78,7 +78,7 @@ public final class Waits {
                 () -> hold,
                 this::findRest)
             .orElseGet(
-                () -> Wait.of(Cause.None, "Waiting for nothing: the cluster is as declared"));
+                () -> Wait.of(Cause.None, "Waiting for nothing: the cluster matches its spec"));
     return wait.with(hold.filter(other -> !other.equals(wait)).orElse(null), facts.unread());
   }
 
@@ -106,7 +106,7 @@ public final class Waits {
             wait ->
                 wait.then(
                     "Keep the Machines, which hold the data, and follow \"Recover an expired"
-                        + " cluster\" in docs/guide/certificates.md. This lists the dates",
+                        + " cluster\" in docs/guide/certificates.md. To list the expiration dates",
                     "clusterctl get certificates -n " + Facts.word(Facts.namespace(cluster))));
   }
 
@@ -201,7 +201,8 @@ public final class Waits {
                     .about(cluster)
                     .because(sum)
                     .then(
-                        "If this lasts, read its conditions", Facts.kubectl("describe", cluster)));
+                        "If this persists, read its conditions",
+                        Facts.kubectl("describe", cluster)));
   }
 
   private Optional<Wait> findTopologyFailure() {
@@ -215,13 +216,13 @@ public final class Waits {
               Optional.of(
                   Wait.of(Cause.ClassNotReady, "The cluster waits for ClusterClass " + name)
                       .then(
-                          "Create or correct the class, or name another",
+                          "Create or correct the class, or reference another",
                           Facts.kubectl("describe", "ClusterClass", name, namespace)));
           case TopologyFailed ->
               Optional.of(
                   Wait.of(Cause.TopologyFailed, "ClusterClass " + name + " cannot be applied")
                       .then(
-                          "Correct the variable, the patch or the extension that the message names",
+                          "Correct the variable, the patch or the extension named in the message",
                           Facts.kubectl("edit", cluster)));
           default -> Optional.empty();
         };
@@ -246,11 +247,11 @@ public final class Waits {
   }
 
   private Wait hook(Reported condition) {
-    return Wait.of(Cause.ExtensionHook, "A lifecycle hook holds the cluster")
+    return Wait.of(Cause.ExtensionHook, "A lifecycle hook is blocking the cluster")
         .about(cluster)
         .because(condition)
         .then(
-            "Do what the extension or the annotation of the hook asks for. This shows the hook",
+            "Do what the hook's extension or annotation requires. To see the hook",
             Facts.kubectl("describe", cluster));
   }
 
@@ -345,10 +346,10 @@ public final class Waits {
                     .about(cluster)
                     .because(probe)
                     .then(
-                        "Check the control-plane hosts, their load balancer and the network",
+                        "Check the control-plane instances, their load balancer and the network",
                         facts.clusterctl("describe cluster") + " --echo")
                     .then(
-                        "If etcd has lost its quorum for good",
+                        "If etcd has permanently lost its quorum",
                         facts.clusterctl("snapshot restore")));
   }
 

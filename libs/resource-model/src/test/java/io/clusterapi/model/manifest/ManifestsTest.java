@@ -168,14 +168,14 @@ class ManifestsTest {
   @Test
   void anUnsetTemplateVariableAsKeyIsExplained() {
     assertThat(refused(HEAD + "a: {{x}: 1}\n"))
-        .hasMessageContaining("a template variable left unfilled looks like this");
+        .hasMessageContaining("check for a template variable that was not substituted");
   }
 
   @Test
   void tagsThatWouldConstructClassesAreRefused() {
     assertThat(refused(HEAD + "x: !!javax.script.ScriptEngineManager [a]\n"))
-        .hasMessageContaining("has no meaning here");
-    assertThat(refused(HEAD + "x: !secret a\n")).hasMessageContaining("has no meaning here");
+        .hasMessageContaining("is not supported");
+    assertThat(refused(HEAD + "x: !secret a\n")).hasMessageContaining("is not supported");
   }
 
   @Test

@@ -29,7 +29,7 @@ class HeldEditsTest {
 
     old.withObject("/spec").put("version", "v1.35.3");
     assertThat(edit("/spec", "version", "v1.34.6")).isEmpty();
-    assertThat(edit("/spec", "version", "v1.36.1")).contains("Go through v1.35 first");
+    assertThat(edit("/spec", "version", "v1.36.1")).contains("Upgrade to v1.35 first");
   }
 
   @Test

@@ -47,7 +47,8 @@ public final class RoleBindingRules implements Rules {
       problems.invalid(
           "roleRef.name",
           role.path("name"),
-          "a plane has only the ClusterRoles view, edit and admin; write a Role for other rights");
+          "the management plane has only the ClusterRoles view, edit and admin; create a Role for"
+              + " other permissions");
     }
     for (int i = 0; i < object.path("subjects").size(); i++) {
       checkSubject("subjects[" + i + "]", object.path("subjects").get(i), problems);

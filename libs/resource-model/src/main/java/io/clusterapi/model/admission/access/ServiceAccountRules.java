@@ -14,7 +14,8 @@ public final class ServiceAccountRules implements Rules {
       if (object.path(field).asBoolean() || !object.path(field).isEmpty()) {
         problems.warn(
             field
-                + " has no effect, since a plane runs no Pods; kubectl create token gives a token");
+                + " has no effect, since the management plane runs no Pods; use kubectl create"
+                + " token to get a token");
       }
     }
   }

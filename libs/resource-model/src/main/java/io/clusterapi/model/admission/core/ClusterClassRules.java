@@ -72,11 +72,11 @@ public final class ClusterClassRules implements Rules {
     } else if (hasMachines(Trees.at(spec, "controlPlane.templateRef"))) {
       problems.required(
           "spec.controlPlane.machineInfrastructure",
-          "the control plane needs a template of its hosts");
+          "the control plane needs an infrastructure machine template");
     } else if (spec.path("controlPlane").has("healthCheck")) {
       problems.forbidden(
           "spec.controlPlane.healthCheck",
-          "the control plane has no Machines to check; leave it out");
+          "the control plane has no Machines to check; remove this field");
     }
     for (WorkerKind kind : WorkerKind.values()) {
       workerTemplates(kind, kind.entries(spec), problems);
@@ -95,7 +95,7 @@ public final class ClusterClassRules implements Rules {
             bootstrap, path + ".bootstrap.templateRef", Groups.BOOTSTRAP, "Template", problems);
       } else if (Kinds.find(Groups.BOOTSTRAP, bootstrap.path("kind").asText()).isEmpty()) {
         problems.warn(
-            "%s.bootstrap.templateRef: %s boots these nodes itself, so the %s need not exist"
+            "%s.bootstrap.templateRef: %s bootstraps these nodes itself, so the %s need not exist"
                 .formatted(path, booting.get().name(), bootstrap.path("kind").asText()));
       }
       reference(
@@ -141,10 +141,11 @@ public final class ClusterClassRules implements Rules {
           path,
           apiVersion + " " + kind,
           UnservedKinds.refusal(apiVersion, kind)
-              .orElse("must be a kind that is served here; see kubectl api-resources"));
+              .orElse("must be a kind that the management API serves; see kubectl api-resources"));
     } else if (!roleOf(found.get()).equals(group) || !kind.endsWith(ending)) {
       problems.invalid(
-          path + ".kind", kind, "must be a kind of " + group + " that ends in " + ending);
+          path + ".kind", kind,
+              "must be a kind in the API group " + group + " that ends in " + ending);
     }
   }
 
@@ -160,7 +161,8 @@ public final class ClusterClassRules implements Rules {
       problems.invalid(
           path + ".kind",
           kind,
-          "is a foreign kind, and pools cannot have those; use a class of machineDeployments");
+          "is a kind of a foreign provider, which MachinePools do not support; use a class in"
+              + " machineDeployments");
     } else if (!kind.endsWith(ending)) {
       problems.invalid(path + ".kind", kind, "must end in " + ending);
     } else if (apiVersion.startsWith(Groups.CONTROL_PLANE + "/")
@@ -168,9 +170,9 @@ public final class ClusterClassRules implements Rules {
       problems.invalid(
           path + ".apiVersion",
           apiVersion,
-          "must be of "
+          "must be in the API group "
               + Groups.CONTROL_PLANE
-              + " for a control plane, and of another group otherwise");
+              + " for a control plane, and in another group otherwise");
     }
   }
 
@@ -202,7 +204,7 @@ public final class ClusterClassRules implements Rules {
           new HashMap<>(Map.of("cluster.name", "cluster", "random", "x5x5x"));
       more.forEach(variable -> sample.put(variable, "workers"));
       Names.dnsSubdomain(parsed.render(sample))
-          .ifPresent(why -> problems.invalid(path, template, "names made from it " + why));
+          .ifPresent(why -> problems.invalid(path, template, "names generated from it " + why));
     } catch (IllegalArgumentException e) {
       problems.invalid(path, template, e.getMessage());
     }
@@ -235,7 +237,8 @@ public final class ClusterClassRules implements Rules {
         problems.invalid(
             path,
             versions.get(i),
-            "leaves out the minor version after v" + last + "; upgrades go through each");
+            "skips the minor version after v" + last +
+                "; upgrades must go through every minor version");
       }
       last = version;
     }

@@ -19,7 +19,7 @@ public final class ConfigMapRules implements Rules {
         .forEachRemaining(
             key -> {
               if (object.path("data").has(key)) {
-                problems.invalid("binaryData[" + key + "]", "", "data has the same key");
+                problems.invalid("binaryData[" + key + "]", "", "the same key also exists in data");
               }
             });
   }

@@ -30,7 +30,8 @@ public final class ExtensionConfigRules implements Rules {
   public void validate(ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
     String name = Trees.text(object, "metadata.name");
     if (!name.isEmpty() && !name.matches(LABEL)) {
-      problems.invalid("metadata.name", name, LABEL_RULE + ": it ends the names of its handlers");
+      problems.invalid("metadata.name", name, LABEL_RULE +
+          ": it becomes the suffix of its handlers' names");
     }
     JsonNode client = Trees.at(object, CLIENT);
     if (client.has("url") == client.has("service")) {
@@ -76,7 +77,7 @@ public final class ExtensionConfigRules implements Rules {
       problems.invalid(
           CLIENT + ".service.path",
           service.path("path"),
-          "must begin with / and hold only letters, digits and -._~/");
+          "must begin with / and contain only letters, digits and -._~/");
     }
     int port = service.path("port").asInt();
     if (port < 1 || port > 65535) {

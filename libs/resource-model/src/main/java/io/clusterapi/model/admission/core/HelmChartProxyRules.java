@@ -24,11 +24,11 @@ public final class HelmChartProxyRules implements Rules {
   private static final Map<String, String> UNSUPPORTED =
       new TreeMap<>(
           Map.of(
-              "disableHooks", "turn the hooks off in the chart's values",
+              "disableHooks", "disable the hooks in the chart's values",
               "dependencyUpdate", "package the chart with its dependencies",
-              "takeOwnership", "give the existing objects Helm's label and annotations",
+              "takeOwnership", "add Helm's label and annotations to the existing objects",
               "options", "read the notes of subcharts in the chart",
-              "install.includeCRDs", "leave skipCRDs off to install the chart's CRDs",
+              "install.includeCRDs", "leave skipCRDs unset to install the chart's CRDs",
               "upgrade.recreate", "change an annotation of the Pods in the values",
               "uninstall.description", "keep the text in an annotation"));
 
@@ -48,7 +48,8 @@ public final class HelmChartProxyRules implements Rules {
     if (!url.isEmpty() && !url.matches(URL)) {
       problems.forbidden(
           "spec.repoURL",
-          "must be https://HOST/PATH or oci://HOST/PATH, without a login, a query or dot segments; put a login into spec.credentials");
+          "must be https://HOST/PATH or oci://HOST/PATH, without credentials, a query or dot"
+              + " segments; put credentials in spec.credentials");
     }
     checkNames(object, problems);
     checkOptions(object, problems);
@@ -116,7 +117,7 @@ public final class HelmChartProxyRules implements Rules {
           if (value.booleanValue() || (value.isTextual() && !value.asText().isEmpty())) {
             problems.forbidden(
                 "spec.options." + option,
-                "the built-in Helm lacks this option; remove it, and " + remedy);
+                "the built-in Helm does not support this option; remove it, and " + remedy);
           }
         });
     String timeout = Trees.text(object, "spec.options.timeout");

@@ -21,13 +21,13 @@ public final class HelmReleaseProxyRules implements Rules {
               .isPresent()) {
         problems.forbidden(
             "metadata.labels",
-            "the plane makes each HelmReleaseProxy and its label "
+            "only the management plane creates a HelmReleaseProxy and sets its label "
                 + label
-                + "; write a HelmChartProxy instead");
+                + "; create a HelmChartProxy instead");
       }
     }
     if (existing.filter(old -> !old.path("spec").equals(object.path("spec"))).isPresent()) {
-      problems.forbidden("spec", "follows the HelmChartProxy; edit that object instead");
+      problems.forbidden("spec", "is managed by the HelmChartProxy; edit that object instead");
     }
   }
 }

@@ -21,7 +21,7 @@ public final class MachineDrainRuleRules implements Rules {
       problems.invalid(
           "spec.drain.order",
           drain.get("order"),
-          "may only be given with behavior Drain; behavior is " + behavior);
+          "may only be set with behavior Drain; behavior is " + behavior);
     }
     selectors(object, "machines", "clusterSelector", problems);
     selectors(object, "pods", "namespaceSelector", problems);

@@ -50,8 +50,7 @@ public final class MachineHealthCheckRules implements Rules {
         problems.invalid(
             path + ".checks.unhealthyMachineConditions[" + i + "].type",
             type,
-            "must be a condition that does not follow from this check, such as"
-                + " InfrastructureReady");
+            "must be a condition that does not depend on this check, such as InfrastructureReady");
       }
     }
     String trigger = path + "." + TRIGGER;
@@ -90,7 +89,7 @@ public final class MachineHealthCheckRules implements Rules {
       problems.invalid(
           path,
           range,
-          "the first number must not be greater than the second, and neither have more than 9"
+          "the first number must not be greater than the second, and neither may have more than 9"
               + " digits");
     }
   }

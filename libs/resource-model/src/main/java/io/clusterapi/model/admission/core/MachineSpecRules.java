@@ -191,7 +191,7 @@ public final class MachineSpecRules {
       sample.put(owner + ".name", "owner");
       sample.put("random", "x5x5x");
       Names.dnsSubdomain(parsed.render(sample))
-          .ifPresent(why -> problems.invalid(path, template, "names made from it " + why));
+          .ifPresent(why -> problems.invalid(path, template, "names generated from it " + why));
     } catch (IllegalArgumentException e) {
       problems.invalid(path, template, e.getMessage());
     }

@@ -43,7 +43,7 @@ final class PatchRules {
   private void external(JsonNode patch, String path) {
     if (!patch.path("definitions").isEmpty()) {
       problems.forbidden(
-          path + ".external", "must be left out beside definitions; write two patches");
+          path + ".external", "cannot be set together with definitions; use two separate patches");
     }
     List<String> fields =
         List.of(
@@ -62,7 +62,7 @@ final class PatchRules {
       problems.invalid(
           path + "." + field,
           holder.path(field),
-          "must be a handler's name, a dot, and the name of its ExtensionConfig");
+          "must have the form HANDLER.EXTENSIONCONFIG");
     }
   }
 
@@ -82,7 +82,7 @@ final class PatchRules {
     boolean removes = operation.path("op").asText().equals("remove");
     if (removes) {
       if (operation.has("value") || operation.has("valueFrom")) {
-        problems.forbidden(path, "remove has neither value nor valueFrom");
+        problems.forbidden(path, "a remove operation must not have value or valueFrom");
       }
       return;
     }
@@ -116,7 +116,7 @@ final class PatchRules {
       problems.invalid(
           path,
           selector.path("apiVersion").asText() + " " + selector.path("kind").asText(),
-          "must match a template of the class with its apiVersion, kind and use");
+          "must match a template of the ClusterClass by apiVersion, kind and matchResources");
     }
   }
 

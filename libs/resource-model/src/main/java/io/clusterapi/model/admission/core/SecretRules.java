@@ -26,7 +26,8 @@ public final class SecretRules implements Rules {
     if (object.path("type").asText().equals("kubernetes.io/service-account-token")
         && !object.path("data").has("token")) {
       problems.warn(
-          "type kubernetes.io/service-account-token has no effect, and the Secret stays empty; kubectl create token gives a token");
+          "type kubernetes.io/service-account-token has no effect, and the Secret stays empty; use"
+              + " kubectl create token to get a token");
     }
     if (object.path("type").asText().equals("kubernetes.io/tls")) {
       for (String key : new String[] {"tls.crt", "tls.key"}) {

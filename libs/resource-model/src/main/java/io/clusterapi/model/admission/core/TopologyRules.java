@@ -110,7 +110,8 @@ final class TopologyRules {
       if (replicas.isInt() && !annotations.path(annotation).asText("false").equals("false")) {
         problems.forbidden(
             path + ".replicas",
-            "must be left out beside the annotation " + annotation + ": the autoscaler decides");
+            "cannot be set together with the annotation " + annotation +
+                ": the autoscaler manages the replicas");
         return;
       }
     }

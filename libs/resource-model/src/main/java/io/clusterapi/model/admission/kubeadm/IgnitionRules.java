@@ -52,7 +52,8 @@ final class IgnitionRules {
         problems.invalid(at + ".path", file.get("path"), "must be an absolute path");
       }
       if (!file.path("permissions").asText("0").matches("(0o?)?[0-7]{1,4}")) {
-        problems.invalid(at + ".permissions", file.get("permissions"), "must be octal, as 0640");
+        problems.invalid(at + ".permissions", file.get("permissions"),
+            "must be octal, as in 0640");
       }
     }
   }
@@ -68,7 +69,7 @@ final class IgnitionRules {
       if (partition.has("diskLayout")) {
         problems.forbidden(
             at + ".diskLayout",
-            UNSUPPORTED + "give the sizes in storage.disks of the Container Linux Config");
+            UNSUPPORTED + "set the sizes in storage.disks of the Container Linux Config");
       }
     }
   }
@@ -110,7 +111,8 @@ final class IgnitionRules {
         problems.invalid(
             path + "[" + i + "]",
             mount,
-            "must be a device or a label of diskSetup.filesystems, an absolute path, and options");
+            "must list a device or a label from diskSetup.filesystems, then an absolute path, then"
+                + " any options");
       }
     }
   }

@@ -15,6 +15,7 @@ public final class KubeadmConfigRules implements Rules {
     BootstrapEdits.findLate(object, existing).stream()
         .findFirst()
         .ifPresent(
-            field -> problems.warn(field + " does not reach the host: " + BootstrapEdits.TOO_LATE));
+            field -> problems.warn(field +
+                " has no effect on the instance: " + BootstrapEdits.TOO_LATE));
   }
 }

@@ -101,8 +101,8 @@ public final class KubeadmControlPlaneRules implements Rules {
       problems.invalid(
           "spec.replicas",
           replicas,
-          "must be odd while etcd runs on the control plane: an even number survives no more"
-              + " failures than one less");
+          "must be odd while etcd runs on the control plane: an even number of members adds no"
+              + " failure tolerance");
     }
   }
 
@@ -154,7 +154,9 @@ public final class KubeadmControlPlaneRules implements Rules {
       problems.invalid(
           CLUSTER + ".dns.imageTag",
           after,
-          "CoreDNS cannot go back from " + before + ": its configuration is only migrated forward");
+          "CoreDNS cannot be downgraded from "
+              + before
+              + ": its configuration is only migrated forward");
     }
   }
 }

@@ -101,7 +101,7 @@ final class KubeadmSpecRules {
         problems.invalid(
             at + ".diskLayout",
             layout,
-            "the percentages must not be more than 100 together, found " + percent);
+            "the percentages must add up to at most 100, found " + percent);
       }
     }
   }

@@ -40,7 +40,9 @@ public final class AccessGrantRules implements Rules {
     // The refusal does not quote the value, which may be a private key.
     if (Trees.at(object, KEY).isTextual() && PublicKeys.parse(Trees.text(object, KEY)).isEmpty()) {
       problems.forbidden(
-          KEY, "must be one PEM block PUBLIC KEY, of RSA with 2048 bits or more, P-256 or P-384");
+          KEY,
+              "must be one PEM block of type PUBLIC KEY, with an RSA key of at least 2048 bits, or"
+                  + " a P-256 or P-384 key");
     }
   }
 }

@@ -59,12 +59,14 @@ public final class CredentialRotationRules implements Rules {
       return;
     }
     if (FINAL_PHASES.contains(phase) && wanted.equals(CredentialRotationSpec.UNDO)) {
-      problems.invalid(ADVANCE, wanted, "cannot be undone: the old keys are erased");
+      problems.invalid(ADVANCE, wanted, "cannot be undone: the old keys have been erased");
     } else if (UNDOING_PHASES.contains(phase) && !wanted.equals(CredentialRotationSpec.UNDO)) {
-      problems.invalid(ADVANCE, wanted, "must stay Undo: create another CredentialRotation");
+      problems.invalid(ADVANCE, wanted,
+          "must remain Undo while the rotation is being undone: create another CredentialRotation");
     } else if (phase.equals(CredentialRotationSpec.SWITCH)
         && wanted.equals(CredentialRotationSpec.TRUST)) {
-      problems.invalid(ADVANCE, wanted, "is over, since Switch has begun: set Undo to go back");
+      problems.invalid(ADVANCE, wanted,
+          "cannot be set, since the Switch phase has begun: set Undo to roll back");
     }
   }
 }

@@ -32,7 +32,7 @@ public final class EtcdRestoreRules implements Rules {
       problems.invalid(
           "spec.originalClusterUID",
           original,
-          "must differ from spec.clusterUID; leave it out to restore the Cluster's own snapshot");
+          "must differ from spec.clusterUID; omit it to restore the Cluster's own snapshot");
     }
     if (spec.hasNonNull("originalEndpoint") && !original.isTextual()) {
       problems.forbidden("spec.originalEndpoint", "needs spec.originalClusterUID");

@@ -23,7 +23,8 @@ public final class EtcdSnapshotScheduleRules implements Rules {
       problems.invalid(
           "spec.keep",
           keep,
-          "keeps nothing, since an omitted period keeps no snapshot; name the periods to keep, or set last: 1 to keep only the newest");
+          "would keep no snapshots, since an omitted period keeps none; set the periods to keep,"
+              + " or set last: 1 to keep only the newest");
     }
   }
 }

@@ -42,7 +42,8 @@ public final class SnapshotStoreRules implements Rules {
       if (!Trees.text(object, place).equals(Trees.text(existing.orElse(object), place))) {
         problems.forbidden(
             place,
-            "cannot be changed, since snapshots would lose their files: create another SnapshotStore");
+            "cannot be changed, since existing snapshots would become unreachable: create another"
+                + " SnapshotStore");
       }
     }
   }
