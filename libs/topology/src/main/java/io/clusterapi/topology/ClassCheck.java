@@ -139,7 +139,7 @@ public final class ClassCheck {
   }
 
   private String unknownVariable() {
-    return "names no variable of the class; it has " + String.join(", ", variables);
+    return "is not a variable of the ClusterClass, which defines " + String.join(", ", variables);
   }
 
   private static String place(String patchName, int line) {

@@ -101,7 +101,7 @@ public final class TopologyCheck {
         errors.add(
             FieldError.forbidden(
                 path + ".replicas",
-                "must be left out: the class " + name + " has the autoscaler's annotations"));
+                "must not be set: the class " + name + " has the autoscaler's annotations"));
       }
     }
   }
@@ -139,9 +139,9 @@ public final class TopologyCheck {
         errors.add(
             FieldError.forbidden(
                 PATH + "controlPlane." + field,
-                "must be left out: the class's "
+                "must not be set: the class's "
                     + spec.controlPlane.templateRef.kind
-                    + " makes a control plane without Machines"));
+                    + " creates a control plane without Machines"));
       }
     }
   }
@@ -176,7 +176,8 @@ public final class TopologyCheck {
       return Optional.empty();
     }
     return Optional.of(
-        "cannot go from %s over more than one minor version; upgrade one minor version at a time, or list the versions in spec.kubernetesVersions of the ClusterClass"
+        ("cannot be upgraded from %s by more than one minor version; upgrade one minor version at a"
+            + " time, or list the versions in spec.kubernetesVersions of the ClusterClass")
             .formatted(stored));
   }
 
@@ -188,14 +189,14 @@ public final class TopologyCheck {
     }
     if (parse(wanted).isLowerThan(parse(stored))) {
       return VersionCorrection.findDowngrade(wanted, machines)
-          .or(() -> Optional.of("cannot go back from " + stored));
+          .or(() -> Optional.of("cannot be downgraded from " + stored));
     }
     String cause =
         owesLastHook(existing)
-            ? ": the \"AfterClusterUpgrade\" hook is still blocking its end"
+            ? ": the \"AfterClusterUpgrade\" hook is still blocking its completion"
             : "";
     return Optional.of(
-        "cannot change while the upgrade to %s is under way%s; wait until it ends"
+        "cannot change while the upgrade to %s is in progress%s; wait until it finishes"
             .formatted(stored, cause));
   }
 
@@ -260,7 +261,7 @@ public final class TopologyCheck {
         errors.add(
             FieldError.forbidden(
                 "spec." + kind.path() + "[" + name + "].metadata.annotations",
-                "%s sets replicas of %s; remove them before the autoscaler takes over"
+                "%s sets replicas for %s; remove that field before you enable the autoscaler"
                     .formatted(user, entry.path("name").asText())));
       }
     }

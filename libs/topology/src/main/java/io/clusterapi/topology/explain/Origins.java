@@ -104,7 +104,7 @@ public final class Origins {
   public List<Origin> of(String path) {
     JsonNode value = values.get(path);
     if (value == null) {
-      return List.of(new Origin("other", "a default, or set outside the topology; it stays"));
+      return List.of(new Origin("other", "a default, or set outside the topology; left unchanged"));
     }
     return findSetting(path, value)
         .map(List::of)

@@ -22,11 +22,11 @@ public final class Answers {
   public static void requireSuccess(JsonNode answer) {
     String status = answer.path("status").asText();
     if (status.equals("Failure")) {
-      throw new ExtensionFailure("it answered Failure" + describeMessage(answer));
+      throw new ExtensionFailure("it returned Failure" + describeMessage(answer));
     }
     if (!status.equals("Success")) {
       throw new ExtensionFailure(
-          "status: wanted Success or Failure, found \"" + shorten(status) + '"');
+          "status: expected Success or Failure, found \"" + shorten(status) + '"');
     }
   }
 
@@ -58,7 +58,7 @@ public final class Answers {
     JsonNode listed = answer.path("handlers");
     if (listed.size() > ExtensionConfigStatus.MAX_HANDLERS) {
       throw new ExtensionFailure(
-          "handlers: wanted at most %d, found %d"
+          "handlers: expected at most %d, found %d"
               .formatted(ExtensionConfigStatus.MAX_HANDLERS, listed.size()));
     }
     Map<String, Handler> handlers = new LinkedHashMap<>();
@@ -113,7 +113,7 @@ public final class Answers {
   private static void require(boolean holds, String handler, String field, String wanted) {
     if (!holds) {
       throw new ExtensionFailure(
-          "handlers[%s].%s: wanted %s".formatted(shorten(handler), field, wanted));
+          "handlers[%s].%s: expected %s".formatted(shorten(handler), field, wanted));
     }
   }
 }

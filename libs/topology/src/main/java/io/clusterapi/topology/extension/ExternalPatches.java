@@ -128,7 +128,7 @@ public final class ExternalPatches {
       List<JsonNode> patches = byUid.get(item.path("uid").asText());
       if (patches == null) {
         throw new ExtensionFailure(
-            "items[].uid: wanted a uid of the request, found \""
+            "items[].uid: expected a uid of the request, found \""
                 + Answers.shorten(item.path("uid").asText())
                 + '"');
       }

@@ -55,7 +55,7 @@ public record UpgradeRoute(List<String> controlPlane, List<String> workers) {
     stops.addAll(controlPlane);
     if (!stops.stream().filter(workers::contains).toList().equals(workers)) {
       throw new ExtensionFailure(
-          "workersUpgrades: wanted versions of the control plane, in its order, found "
+          "workersUpgrades: expected versions of the control plane, in its order, found "
               + Answers.shorten(workers.toString()));
     }
     return new UpgradeRoute(controlPlane, workers);
@@ -64,7 +64,7 @@ public record UpgradeRoute(List<String> controlPlane, List<String> workers) {
   private static List<String> readSteps(
       JsonNode answer, String field, String from, String target, int mostMinors) {
     if (answer.path(field).size() > MAX_STEPS) {
-      throw new ExtensionFailure(field + ": wanted at most " + MAX_STEPS + " steps");
+      throw new ExtensionFailure(field + ": expected at most " + MAX_STEPS + " steps");
     }
     List<String> steps = new ArrayList<>();
     String last = from;
@@ -72,7 +72,8 @@ public record UpgradeRoute(List<String> controlPlane, List<String> workers) {
       String next = step.path("version").asText();
       if (next.equals(from) || steps.contains(next) || !mayFollow(last, next, mostMinors)) {
         throw new ExtensionFailure(
-            "%s[%d].version: wanted a version after %s, with a minor version at most %d higher, found \"%s\""
+            ("%s[%d].version: expected a version after %s, with a minor version at most %d higher,"
+                + " found \"%s\"")
                 .formatted(field, steps.size(), last, mostMinors, Answers.shorten(next)));
       }
       steps.add(next);
@@ -80,7 +81,8 @@ public record UpgradeRoute(List<String> controlPlane, List<String> workers) {
     }
     if (!last.equals(target)) {
       throw new ExtensionFailure(
-          "%s: wanted steps that end with %s, but they end with %s".formatted(field, target, last));
+          "%s: expected steps that end with %s, but they end with %s"
+              .formatted(field, target, last));
     }
     return List.copyOf(steps);
   }

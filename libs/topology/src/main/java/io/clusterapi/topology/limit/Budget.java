@@ -69,7 +69,7 @@ public final class Budget {
     memory += Math.max(0, bytes);
     if (memory > MAX_MEMORY_MIB * MIB) {
       throw new LimitExceeded(
-          "exceeds the limit of %d MiB of memory; make fewer or smaller values"
+          "exceeds the limit of %d MiB of memory; create fewer or smaller values"
               .formatted(MAX_MEMORY_MIB));
     }
     spend(bytes);
@@ -84,7 +84,7 @@ public final class Budget {
   public static void requireSize(long bytes) {
     if (bytes > MAX_VALUE_MIB * MIB) {
       throw new LimitExceeded(
-          "a text, list or map is too long: the limit is %d MiB".formatted(MAX_VALUE_MIB));
+          "a string, list or map is too long: the limit is %d MiB".formatted(MAX_VALUE_MIB));
     }
   }
 

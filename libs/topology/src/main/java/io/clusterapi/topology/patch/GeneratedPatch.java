@@ -52,7 +52,7 @@ final class GeneratedPatch {
       throw new PatchFailure(
           patch.name,
           field,
-          "patchType: wanted JSONPatch with a list or JSONMergePatch with an object",
+          "patchType: expected JSONPatch with a list or JSONMergePatch with an object",
           null);
     }
     List<PatchStep> steps = new ArrayList<>();
@@ -65,7 +65,7 @@ final class GeneratedPatch {
         throw new PatchFailure(
             patch.name,
             field,
-            "wanted remove, or add or replace with a value, and a path of at most "
+            "expected remove, or add or replace with a value, and a path of at most "
                 + MAX_PATH
                 + " characters",
             null);
@@ -81,7 +81,7 @@ final class GeneratedPatch {
     try {
       return Mapper.json().readTree(Base64.getDecoder().decode(base64));
     } catch (IOException | IllegalArgumentException e) {
-      throw new PatchFailure(patch.name, field, "items[].patch: wanted JSON in Base64", null);
+      throw new PatchFailure(patch.name, field, "items[].patch: expected JSON in Base64", null);
     }
   }
 

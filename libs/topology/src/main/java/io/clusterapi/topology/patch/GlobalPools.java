@@ -21,8 +21,8 @@ record GlobalPools(Set<String> allowed) {
       throw new PatchFailure(
           step.patch(),
           step.field(),
-          "addressesFromPools gets a GlobalInClusterIPPool that the template does not name;"
-              + " name the pool in the template, or use an InClusterIPPool",
+          "the patch adds a GlobalInClusterIPPool to addressesFromPools that the template does not"
+              + " reference; reference the pool in the template, or use an InClusterIPPool",
           null);
     }
   }

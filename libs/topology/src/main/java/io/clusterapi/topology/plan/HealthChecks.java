@@ -26,7 +26,7 @@ final class HealthChecks {
     }
     if (check.isEmpty() && enabled.asBoolean()) {
       throw new TopologyFailure(
-          path + ".enabled: there is nothing to enable; set checks here or in the ClusterClass");
+          path + ".enabled: no health check is defined; set checks here or in the ClusterClass");
     }
     return check.isEmpty() ? Optional.empty() : Optional.of(check);
   }

@@ -70,7 +70,8 @@ record Leftovers(List<Unwanted> unwanted, boolean waits) {
     for (String check : current.healthChecks()) {
       if (!wantedChecks.contains(check)) {
         unwanted.add(
-            new Unwanted("MachineHealthCheck", check, "neither class nor topology asks for it"));
+            new Unwanted("MachineHealthCheck", check,
+                "neither the ClusterClass nor spec.topology defines it"));
       }
     }
     for (ObjectNode template : current.templates()) {

@@ -56,8 +56,9 @@ public record SecretRestriction(String input, String writer) {
     if (!unchanged) {
       UsedObject secret = findSecrets(planned).get(0);
       throw new TopologyFailure(
-          ("%s %s names %s %s/%s, but %s was changed by \"%s\", who may not read the Secrets there;"
-                  + " a user who may read them can check the change and remove the annotation %s")
+          ("%s %s references %s %s/%s, but %s was changed by \"%s\", who lacks permission to read"
+              + " Secrets in that namespace; a user with that permission can review the change"
+              + " and remove the annotation %s")
               .formatted(
                   planned.path("kind").asText(),
                   Metadata.name(planned),

@@ -117,7 +117,7 @@ record UpgradePlanner(
                 steps,
                 UpgradePlans.NONE,
                 "ClusterUpgrading",
-                "Cluster is going back to " + target,
+                "Cluster is rolling back to " + target,
                 Optional.empty()))
         : Optional.empty();
   }

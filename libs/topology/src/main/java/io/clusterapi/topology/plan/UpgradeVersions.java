@@ -69,12 +69,13 @@ final class UpgradeVersions {
     }
     if (newest.size() < to - from - 1) {
       throw new TopologyFailure(
-          "spec.topology.version: cannot go from "
+          "spec.topology.version: cannot upgrade from "
               + current
               + " to "
               + wanted
-              + ": upgrades go through every minor version; list them in spec.kubernetesVersions of"
-              + " the ClusterClass, or upgrade one minor version at a time");
+              + ": upgrades cannot skip minor versions; list the intermediate versions in"
+              + " spec.kubernetesVersions of the ClusterClass, or upgrade one minor version at a"
+              + " time");
     }
     List<String> steps = new ArrayList<>(newest.values());
     steps.add(wanted);

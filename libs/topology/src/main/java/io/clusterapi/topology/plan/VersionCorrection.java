@@ -39,7 +39,8 @@ public final class VersionCorrection {
         .reduce((older, newer) -> newer)
         .map(
             newest ->
-                "cannot go back to %s: a control-plane Machine runs %s; set that version or a newer one"
+                ("cannot be downgraded to %s: a control-plane Machine runs %s; set that version or"
+                    + " a newer one")
                     .formatted(wanted, newest));
   }
 

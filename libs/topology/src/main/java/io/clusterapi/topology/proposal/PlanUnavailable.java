@@ -13,11 +13,13 @@ public final class PlanUnavailable extends ProposalRefused {
 
   static PlanUnavailable ofExternal(String part) {
     return new PlanUnavailable(
-        "The " + part + " of the class is external, and a preview calls no runtime extension.");
+        "The " + part +
+            " of the ClusterClass is external, and a preview does not call runtime extensions.");
   }
 
   static PlanUnavailable ofForeignKind(String kind) {
     return new PlanUnavailable(
-        kind + " is no kind of ours, and a preview reads no objects of foreign providers.");
+        kind +
+            " is not a built-in kind, and a preview does not read objects of foreign providers.");
   }
 }

@@ -21,7 +21,7 @@ record Arguments(String function, List<Object> values, int line, Budget budget) 
     if (values.get(i) instanceof String text) {
       return text;
     }
-    throw wrong(i, "a text");
+    throw wrong(i, "a string");
   }
 
   /** A number, or a text that holds a number, as sprig converts them. Any other value is 0. */
@@ -93,7 +93,7 @@ record Arguments(String function, List<Object> values, int line, Budget budget) 
 
   TemplateFailure wrong(int i, String wanted) {
     return failure(
-        "wants "
+        "expects "
             + wanted
             + " as argument "
             + (i + 1)

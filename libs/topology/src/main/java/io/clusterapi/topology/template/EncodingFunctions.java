@@ -123,7 +123,7 @@ final class EncodingFunctions {
       return Values.of(Mapper.json().readTree(args.text(0)));
     } catch (JsonProcessingException e) {
       // The parser's message quotes the text, which may be secret.
-      throw args.failure("wants JSON");
+      throw args.failure("expects JSON");
     }
   }
 
@@ -131,7 +131,7 @@ final class EncodingFunctions {
     try {
       return new String(Base64.getDecoder().decode(args.text(0)), StandardCharsets.UTF_8);
     } catch (IllegalArgumentException e) {
-      throw args.failure("wants base64");
+      throw args.failure("expects base64");
     }
   }
 

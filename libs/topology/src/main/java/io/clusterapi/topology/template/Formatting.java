@@ -36,14 +36,14 @@ final class Formatting {
         indexed = true;
       }
       if (next >= args.size()) {
-        throw args.failure("has more verbs than values");
+        throw args.failure("has more format verbs than values");
       }
       args.budget().spend(5L * Budget.STEP);
       text.append(pad(verb, format(verb, args, next++)));
       Budget.requireSize(text.length());
     }
     if (next < args.size() && !indexed) {
-      throw args.failure("has more values than verbs");
+      throw args.failure("has more values than format verbs");
     }
     return text.append(args.text(0).substring(written)).toString();
   }

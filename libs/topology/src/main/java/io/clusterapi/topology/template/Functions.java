@@ -111,7 +111,7 @@ final class Functions {
     Arguments arguments = new Arguments(name, values, line, budget);
     Definition definition = ALL.get(name);
     if (definition == null) {
-      throw arguments.failure("wants at least 1 argument, found 0"); // and, or
+      throw arguments.failure("expects at least 1 argument, found 0"); // and, or
     }
     requireArgumentCount(definition, arguments);
     if (definition.deep()) {
@@ -132,7 +132,7 @@ final class Functions {
     int max = definition.maxArguments();
     if (arguments.size() < min || (max >= 0 && arguments.size() > max)) {
       String wanted = max < 0 ? "at least " + min : max > min ? min + " to " + max : "" + min;
-      throw arguments.failure("wants " + wanted + " arguments, found " + arguments.size());
+      throw arguments.failure("expects " + wanted + " arguments, found " + arguments.size());
     }
   }
 }

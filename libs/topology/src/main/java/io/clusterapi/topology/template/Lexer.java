@@ -145,7 +145,7 @@ final class Lexer {
     } else if (c == '`') {
       int end = text.indexOf('`', at + 1);
       if (end < 0) {
-        throw new TemplateFailure(line, "a text in ` is not closed");
+        throw new TemplateFailure(line, "a raw string in ` is not closed");
       }
       add(Kind.STRING, text.substring(at + 1, end), spaced);
       line += (int) text.substring(at, end).chars().filter(character -> character == '\n').count();
@@ -180,7 +180,7 @@ final class Lexer {
       at++;
       add(Kind.SIGN, String.valueOf(c), spaced);
     } else {
-      throw new TemplateFailure(line, "the character '" + c + "' has no meaning in an action");
+      throw new TemplateFailure(line, "the character '" + c + "' is not allowed in an action");
     }
   }
 
@@ -218,11 +218,12 @@ final class Lexer {
         case 'x' -> value.appendCodePoint(readHexadecimal(2));
         case 'u' -> value.appendCodePoint(readHexadecimal(4));
         default ->
-            throw new TemplateFailure(line, "\\" + escaped + " has no meaning in a quoted text");
+            throw new TemplateFailure(line, "\\" + escaped +
+                " is not a valid escape in a quoted string");
       }
     }
     if (at >= text.length() || text.charAt(at) != '"') {
-      throw new TemplateFailure(line, "a quoted text is not closed");
+      throw new TemplateFailure(line, "a quoted string is not closed");
     }
     at++;
     return value.toString();
@@ -231,7 +232,8 @@ final class Lexer {
   private int readHexadecimal(int digits) {
     String code = text.substring(at, Math.min(text.length(), at + digits));
     if (!code.matches("[0-9a-fA-F]{" + digits + "}")) {
-      throw new TemplateFailure(line, digits + " hexadecimal digits must follow in a quoted text");
+      throw new TemplateFailure(line, digits +
+          " hexadecimal digits must follow in a quoted string");
     }
     at += digits;
     return Integer.parseInt(code, 16);

@@ -118,7 +118,7 @@ final class ListFunctions {
         }
         value = list.get((int) at);
       } else {
-        throw args.failure("wants a list or a map, found " + Values.describe(value));
+        throw args.failure("expects a list or a map, found " + Values.describe(value));
       }
     }
     return value;

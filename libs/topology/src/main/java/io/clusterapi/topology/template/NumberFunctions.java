@@ -79,7 +79,7 @@ final class NumberFunctions {
           .orElseThrow()
           .doubleValue();
     } catch (ArithmeticException | NumberFormatException e) {
-      throw args.failure("gives no finite number");
+      throw args.failure("does not return a finite number");
     }
   }
 
@@ -119,7 +119,7 @@ final class NumberFunctions {
   private static List<Object> steps(Arguments args, long start, long stop, long step) {
     List<Object> list = new ArrayList<>();
     if (step == 0) {
-      throw args.failure("wants a step other than 0");
+      throw args.failure("expects a step other than 0");
     }
     for (long i = start; step > 0 ? i < stop : i > stop; i += step) {
       if (list.size() == MAX_STEPS) {

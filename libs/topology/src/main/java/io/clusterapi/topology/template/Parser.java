@@ -39,7 +39,7 @@ final class Parser {
     if (parser.at < parser.tokens.size()) {
       throw new TemplateFailure(
           parser.peek().line(),
-          "{{ " + parser.tokens.get(parser.at + 1).text() + " }} ends nothing");
+          "{{ " + parser.tokens.get(parser.at + 1).text() + " }} has no matching block");
     }
     return nodes;
   }
@@ -93,7 +93,7 @@ final class Parser {
     Token name = next();
     int line = keyword.line();
     if (name.kind() != Kind.STRING) {
-      throw new TemplateFailure(line, keyword.text() + " wants a name in quotes");
+      throw new TemplateFailure(line, keyword.text() + " expects a name in quotes");
     }
     Command nothing = new Command(line, List.of(new Value.Literal(null)));
     Pipe value =
@@ -229,7 +229,7 @@ final class Parser {
           };
       case SIGN -> {
         if (!token.is("(")) {
-          throw new TemplateFailure(token.line(), "'" + token.text() + "' has no meaning here");
+          throw new TemplateFailure(token.line(), "'" + token.text() + "' is unexpected here");
         }
         descend(token);
         Pipe inner = readPipe();

@@ -144,7 +144,7 @@ final class TextFunctions {
 
   private static Object repeat(Arguments args) {
     if (args.integer(0) < 0) {
-      throw args.failure("wants a number of at least 0");
+      throw args.failure("expects a number of at least 0");
     }
     int times = (int) Math.min(args.integer(0), Integer.MAX_VALUE);
     Budget.requireSize((long) times * args.text(1).length());
@@ -199,7 +199,7 @@ final class TextFunctions {
     try {
       return BoundedPattern.compile(args.text(i), args.budget());
     } catch (PatternSyntaxException e) {
-      throw args.failure("wants a regular expression: " + e.getDescription());
+      throw args.failure("expects a regular expression: " + e.getDescription());
     }
   }
 

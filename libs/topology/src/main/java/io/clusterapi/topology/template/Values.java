@@ -162,7 +162,7 @@ final class Values {
     }
     if (value != null) {
       throw new TemplateFailure(
-          line, "range goes through lists and maps, found " + describe(value));
+          line, "range expects a list or a map, found " + describe(value));
     }
     return Collections.emptyIterator();
   }
@@ -177,7 +177,7 @@ final class Values {
       return "nothing";
     }
     if (value instanceof String) {
-      return "a text";
+      return "a string";
     }
     if (value instanceof Number) {
       return "a number";

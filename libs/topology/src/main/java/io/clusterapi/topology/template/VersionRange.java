@@ -68,7 +68,7 @@ final class VersionRange {
     Semver version = args.text(i).matches(VERSION) ? Semver.coerce(args.text(i)) : null;
     Semver exact = Semver.parse(args.text(i).replaceFirst("^v", ""));
     if (exact == null && version == null) {
-      throw args.failure("wants a version such as v1.33.1 as argument " + (i + 1));
+      throw args.failure("expects a version such as v1.33.1 as argument " + (i + 1));
     }
     return exact != null ? exact : version;
   }
@@ -81,7 +81,8 @@ final class VersionRange {
     while (end < group.length()) {
       if (!condition.find(end) || condition.start() != end) {
         throw args.failure(
-            "wants conditions such as \">= 1.33.0, < 1.35\", found \"" + args.text(0) + '"');
+            "expects version constraints such as \">= 1.33.0, < 1.35\", found \""
+                + args.text(0) + '"');
       }
       holds &= holds(condition, version);
       considered |= condition.group(5) != null;

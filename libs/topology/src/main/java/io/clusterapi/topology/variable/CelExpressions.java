@@ -98,7 +98,7 @@ final class CelExpressions {
           : Optional.of("must evaluate to a " + result.name().toLowerCase(Locale.ROOT));
     } catch (CelValidationException e) {
       String first = e.getMessage().lines().findFirst().orElse("");
-      return Optional.of("must be an expression in CEL: " + first.replaceFirst("^ERROR: ", ""));
+      return Optional.of("must be a CEL expression: " + first.replaceFirst("^ERROR: ", ""));
     }
   }
 

@@ -37,7 +37,7 @@ final class CelRules {
       for (String field : List.of("rule", "messageExpression")) {
         String at = path + "." + KEYWORD + "[" + i + "]." + field;
         if (field.equals("rule") && rule.path(field).asText("").isEmpty()) {
-          errors.add(FieldError.required(at, "must be an expression in CEL"));
+          errors.add(FieldError.required(at, "must be a CEL expression"));
         } else if (rule.has(field)) {
           CelKind result = field.equals("rule") ? CelKind.BOOL : CelKind.STRING;
           CelExpressions.findProblem(rule.path(field).asText(), schema, result, budget)

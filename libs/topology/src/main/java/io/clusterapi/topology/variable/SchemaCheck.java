@@ -65,7 +65,8 @@ final class SchemaCheck {
       if (!KEYWORDS.contains(keyword.getKey())) {
         check.errors.add(
             FieldError.unknown(
-                path + "." + keyword.getKey(), "schemas of variables have no such keyword"));
+                path + "." + keyword.getKey(),
+                    "this keyword is not supported in variable schemas"));
       }
     }
     check.checkSchema(schema, path, true);

@@ -92,11 +92,11 @@ class ExternalPatchesTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "JSONPatch | [{op: copy, from: /spec, path: /spec/a}] | g.x: wanted remove, or add or replace",
+        "JSONPatch | [{op: copy, from: /spec, path: /spec/a}] | g.x: expected remove, or add or replace",
         "JSONPatch | [{op: remove, path: /spec/none}] | cannot remove /spec/none",
         "Strategic | {spec: {}} | g.x: patchType",
         "JSONMergePatch | {spec: {template: {spec: {colour: red}}}} | the patched AWSMachineTemplate",
-        "JSONMergePatch | {spec: {addressesFromPools: [{kind: GlobalInClusterIPPool, name: theirs}]}} | that the template does not name"
+        "JSONMergePatch | {spec: {addressesFromPools: [{kind: GlobalInClusterIPPool, name: theirs}]}} | that the template does not reference"
       })
   void aBadAnswerFailsThePlan(String type, String patch, String failure) {
     assertThatThrownBy(() -> plan(type, patch))

@@ -153,9 +153,9 @@ class ForeignClassTest {
   void foreignKindsAreRefusedInPoolsAndWithoutTheBridge() {
     assertThatThrownBy(
             () -> new ExampleClass(MANIFEST.replaceFirst("machineDeployments", "machinePools")))
-        .hasMessageContaining("pools cannot have those");
+        .hasMessageContaining("which MachinePools do not support");
     ForeignKinds.setBridged(false);
     assertThatThrownBy(() -> new ExampleClass(MANIFEST))
-        .hasMessageContaining("must be a kind that is served here");
+        .hasMessageContaining("must be a kind that the management API serves");
   }
 }

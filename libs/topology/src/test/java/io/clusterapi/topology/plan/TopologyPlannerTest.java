@@ -270,7 +270,7 @@ class TopologyPlannerTest {
     assertThat(TopologyCheck.checkUsers(spec, List.of(world.cluster)))
         .singleElement()
         .asString()
-        .contains("Cluster shop sets replicas of md-0");
+        .contains("Cluster shop sets replicas for md-0");
   }
 
   @Test
@@ -281,10 +281,10 @@ class TopologyPlannerTest {
         .map(FieldError::answer)
         .singleElement()
         .asString()
-        .contains("\".sshKey\": patch sshKey, line 2: names no variable");
+        .contains("\".sshKey\": patch sshKey, line 2: is not a variable");
     spec.patches.get(2).enabledIf = "\n{{ .sshKeyName | upper }}";
     assertThatThrownBy(world::plan)
-        .hasMessageContaining("patch sshKey, enabledIf: line 2: upper wants a text")
+        .hasMessageContaining("patch sshKey, enabledIf: line 2: upper expects a string")
         .hasMessageContaining(".sshKeyName");
   }
 

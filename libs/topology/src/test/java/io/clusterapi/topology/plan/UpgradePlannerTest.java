@@ -120,11 +120,11 @@ class UpgradePlannerTest {
     "v1.34.0, v1.34.6, v1.33.9, ''",
     "v1.34.66, v1.34.6, '', ''",
     "v1.35.3, v1.34.6, v1.33.9 v1.34.6, ''",
-    "v1.34.66, v1.33.9, '', cannot go back from v1.34.66",
-    "v1.34.66, v1.33.1, v1.33.9, cannot go back from v1.34.66",
-    "v1.34.6, v1.34.2, v1.34.6, cannot go back from v1.34.6",
+    "v1.34.66, v1.33.9, '', cannot be downgraded from v1.34.66",
+    "v1.34.66, v1.33.1, v1.33.9, cannot be downgraded from v1.34.66",
+    "v1.34.6, v1.34.2, v1.34.6, cannot be downgraded from v1.34.6",
     "v1.35.3, v1.33.9, v1.33.9 v1.34.6, a control-plane Machine runs v1.34.6",
-    "v1.34.6, v1.35.3, v1.33.9, cannot change while the upgrade to v1.34.6 is under way",
+    "v1.34.6, v1.35.3, v1.33.9, cannot change while the upgrade to v1.34.6 is in progress",
   })
   void admissionAcceptsOnlySafeCorrections(
       String stored, String wanted, String joined, String refusal) throws IOException {
@@ -196,13 +196,13 @@ class UpgradePlannerTest {
 
   @ParameterizedTest
   @CsvSource({
-    "v1.35.1, '', controlPlaneUpgrades[0].version: wanted a version after v1.33.1",
+    "v1.35.1, '', controlPlaneUpgrades[0].version: expected a version after v1.33.1",
     "v1.34.5 v1.34.1 v1.35.1, '', controlPlaneUpgrades[1].version",
     "latest, '', controlPlaneUpgrades[0].version",
-    "v1.34.1, '', wanted steps that end with v1.35.1",
-    "'', '', wanted steps that end with v1.35.1",
-    "v1.34.1 v1.35.1, v1.34.2 v1.35.1, wanted versions of the control plane",
-    "v1.34.1 v1.35.1, v1.34.1, workersUpgrades: wanted steps that end",
+    "v1.34.1, '', expected steps that end with v1.35.1",
+    "'', '', expected steps that end with v1.35.1",
+    "v1.34.1 v1.35.1, v1.34.2 v1.35.1, expected versions of the control plane",
+    "v1.34.1 v1.35.1, v1.34.1, workersUpgrades: expected steps that end",
   })
   void anUnsafeRouteOfAnExtensionIsRefused(
       String forControlPlane, String forWorkers, String problem) {
