@@ -80,7 +80,7 @@ public class Isolation implements HealthIndicator {
       try {
         step();
       } catch (RuntimeException e) {
-        LOG.error("this process could not check whether it is cut off, and tries again", e);
+        LOG.error("this process could not check its connections to other services; retrying", e);
       }
       LockSupport.parkNanos(PAUSE.toNanos());
     }
@@ -97,11 +97,11 @@ public class Isolation implements HealthIndicator {
 
   private void giveUp(String peer, boolean stoodAside) {
     String reason =
-        "this process does not reach %s, but another one of its service does".formatted(peer);
+        "this process cannot reach %s, but another process of the same service can".formatted(peer);
     if (locks.isInOffice()) {
       var unused = ownership.superseded(reason);
     } else if (!stoodAside) {
-      LOG.warnf("%s; this one leaves the clusters to the others", reason);
+      LOG.warnf("%s; the other processes will reconcile the clusters", reason);
     }
   }
 

@@ -170,14 +170,14 @@ public class Logins {
     Origin origin = credential.origin();
     String message =
         verdict.standing == Standing.REFUSED
-            ? "%s refused the credentials of %s%s. %s"
+            ? "%s rejected the credentials of %s%s. %s"
                 .formatted(
                     credential.service(),
                     origin.words(),
                     verdict.answer.isEmpty() ? "" : " (" + verdict.answer + ")",
                     origin.remedy())
-            : ("%s refused several logins of the account in %s, and one more could lock it."
-                    + " Check the credentials; they are tried within 4 minutes")
+            : ("%s rejected several logins of the account in %s, and one more could lock it. Check"
+                    + " the credentials; the next attempt is within 4 minutes")
                 .formatted(credential.service(), origin.words());
     Duration pause = Duration.between(clock.instant(), until);
     return OperationFailure.throttled(

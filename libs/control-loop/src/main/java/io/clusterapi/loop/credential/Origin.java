@@ -12,13 +12,13 @@ public record Origin(String source, String words, String tenant, String remedy) 
   /** A Secret of the management plane. */
   public static Origin secret(String namespace, String name) {
     String source = CredentialChanges.secret(namespace, name);
-    return new Origin(source, source, namespace, "Correct the Secret; a change counts at once");
+    return new Origin(source, source, namespace, "Correct the Secret; changes apply immediately");
   }
 
   /** An identity that has no Secret. */
   public static Origin identity(String kind, String namespace, String name) {
     String words = "%s %s/%s".formatted(kind, namespace, name);
-    return new Origin(words, words, namespace, "Correct the identity; a change counts at once");
+    return new Origin(words, words, namespace, "Correct the identity; changes apply immediately");
   }
 
   /** The settings of a provider, which it reads when it starts. */
@@ -27,7 +27,7 @@ public record Origin(String source, String words, String tenant, String remedy) 
         names,
         names,
         "",
-        "Correct them, on Kubernetes in Secret %s-credentials, and restart %s"
+        "Correct them (on Kubernetes, in Secret %s-credentials) and restart %s"
             .formatted(provider, provider));
   }
 
@@ -37,6 +37,6 @@ public record Origin(String source, String words, String tenant, String remedy) 
         source,
         identity + " and its " + words,
         tenant,
-        "Correct the Secret or the identity; a change counts at once");
+        "Correct the Secret or the identity; changes apply immediately");
   }
 }

@@ -118,7 +118,7 @@ public class Database {
     if (!ServerWait.await(
         () -> attempt(step),
         why -> LOG.warnf("%s. Check capi.postgres.url, and whether the server runs", why))) {
-      throw new ConfigurationException("stopped while it waited for the database");
+      throw new ConfigurationException("stopped while waiting for the database");
     }
   }
 
@@ -144,7 +144,7 @@ public class Database {
     }
     if (timeout.toSeconds() < 1 || timeout.toHours() > 0) {
       throw new WrongSetting(
-          "capi.postgres.call-timeout is %s; it has to be from 1S to 59M, such as 10S."
+          "capi.postgres.call-timeout is %s; it must be between 1S and 59M, such as 10S."
               .formatted(text));
     }
     return timeout;

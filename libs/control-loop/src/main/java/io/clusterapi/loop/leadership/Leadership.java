@@ -41,7 +41,7 @@ public class Leadership implements HealthIndicator {
     private static final long serialVersionUID = 1L;
 
     Superseded() {
-      super("another process of this service leads");
+      super("another process of this service is the leader");
     }
   }
 
@@ -90,7 +90,8 @@ public class Leadership implements HealthIndicator {
         ? Optional.of(
             new Trouble(
                 "database",
-                "The database does not answer, so the service changes nothing. Check that the primary of capi.postgres.url runs and takes writes."))
+                "The database does not answer, so the service cannot make changes. Check that the"
+                    + " primary in capi.postgres.url is running and accepts writes."))
         : Optional.empty();
   }
 
@@ -103,7 +104,7 @@ public class Leadership implements HealthIndicator {
 
   RuntimeException superseded(String reason) {
     if (end()) {
-      LOG.errorf("%s; this one ends, and waits for its turn once it is started again", reason);
+      LOG.errorf("%s; this process is exiting, and will be on standby after a restart", reason);
       exit.run();
     }
     return new Superseded();

@@ -127,7 +127,7 @@ public class Locks {
    */
   public void takeOffice() throws SQLException {
     if (!setEpoch()) {
-      LOG.info("other processes of this service still work; this one waits until they stop");
+      LOG.info("other processes of this service are still active; waiting for them to stop");
       while (!setEpoch()) {
         LockSupport.parkNanos(ASK_AGAIN.toNanos());
       }
@@ -227,8 +227,8 @@ public class Locks {
     }
     leadership.setOverloaded(strain.isOverloaded());
     LOG.infof(
-        "this process is %s, so the database keeps its locks through %d s of silence",
-        strain.isOverloaded() ? "held up by a lack of CPU or heap" : "no longer held up",
+        "this process is %s, so its database locks now expire after %d s without contact",
+        strain.isOverloaded() ? "overloaded (low on CPU or heap)" : "no longer overloaded",
         silence().toSeconds());
     return true;
   }
@@ -246,7 +246,7 @@ public class Locks {
     if (begins) {
       database.closeIdleConnections();
       LOG.warnf(
-          "the database does not answer or takes no writes, so this process waits: %s",
+          "waiting for the database, which does not answer or does not accept writes: %s",
           failure.getMessage());
     }
   }

@@ -62,7 +62,8 @@ public class Channels {
   Map<String, Object> commands() {
     if (definition.commandTopics().isEmpty()) {
       throw new IllegalStateException(
-          "%s takes no commands; say so in its application.properties: mp.messaging.incoming.commands.enabled=false"
+          ("%s handles no commands; add this to its application.properties:"
+                  + " mp.messaging.incoming.commands.enabled=false")
               .formatted(definition.name()));
     }
     return channel(definition.commandTopics(), definition.name() + "-commands");

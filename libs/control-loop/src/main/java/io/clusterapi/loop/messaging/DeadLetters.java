@@ -42,7 +42,8 @@ public class DeadLetters {
     this.emitter = emitter;
     this.counter =
         Counter.builder("capi.dlq.records")
-            .description("Records put aside because they could not be read or applied")
+            .description(
+                "Records copied to the dead-letter topic because they could not be read or applied")
             .register(metrics);
   }
 
@@ -50,7 +51,7 @@ public class DeadLetters {
     Topic topic = Topics.named(record.topic());
     String target = topic == null ? record.topic() + ".dlq" : topic.deadLetters();
     LOG.errorf(
-        "record %s-%d@%d put on %s: %s",
+        "record %s-%d@%d copied to %s: %s",
         record.topic(), record.partition(), record.offset(), target, reason);
     counter.increment();
     RecordHeaders headers = new RecordHeaders(record.headers().toArray());

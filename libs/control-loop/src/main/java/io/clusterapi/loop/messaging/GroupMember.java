@@ -215,7 +215,9 @@ final class GroupMember implements ConsumerRebalanceListener {
     }
     if (examples.size() > 1 || (partitions > 0 && !examples.containsKey(partitions))) {
       throw new WrongSetting(
-          "With capi.replicas.active, all topics need one unchanging number of partitions, but %s. Give all topics capi.* the same number and start all replicas again, or set capi.replicas.active to false."
+          ("With capi.replicas.active, all topics must have the same, fixed number of partitions,"
+                  + " but %s. Give all capi.* topics the same number and restart all replicas, or"
+                  + " set capi.replicas.active to false.")
               .formatted(String.join(" and ", examples.values())));
     }
     partitions = examples.keySet().iterator().next();

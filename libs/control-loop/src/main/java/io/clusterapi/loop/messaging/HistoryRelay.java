@@ -92,7 +92,7 @@ public class HistoryRelay implements HealthIndicator {
     this.emitter = emitter;
     this.clock = clock;
     Gauge.builder("capi.history.lag", () -> sent < 0 ? 0 : Math.max(0, journal.newest() - sent))
-        .description("Journal entries committed and not yet on the history's topic")
+        .description("Journal entries committed and not yet published to the history topic")
         .register(metrics);
   }
 
@@ -174,7 +174,9 @@ public class HistoryRelay implements HealthIndicator {
       return true;
     } catch (RuntimeException e) {
       if (!failing && stopped.getCount() > 0) {
-        LOG.warnf("the history cannot be published (%s); it catches up later", e.getMessage());
+        LOG.warnf(
+            "the history cannot be published (%s); publishing will resume later",
+            e.getMessage());
       }
       failing = true;
       return false;
@@ -211,7 +213,7 @@ public class HistoryRelay implements HealthIndicator {
         try {
           batch.addAll(records.of(entry));
         } catch (RuntimeException e) {
-          LOG.errorf(e, "the history leaves out revision %d", entry.revision());
+          LOG.errorf(e, "the history omits revision %d", entry.revision());
         }
       }
       send(batch);
@@ -266,7 +268,7 @@ public class HistoryRelay implements HealthIndicator {
         .onFailure(Relay::isRefused)
         .recoverWithItem(
             refusal -> {
-              LOG.errorf("the history leaves out a change of %s: %s", key, refusal.getMessage());
+              LOG.errorf("the history omits a change of %s: %s", key, refusal.getMessage());
               return null;
             });
   }

@@ -104,7 +104,9 @@ class KafkaContact implements Contact {
         new HealthIndicator.Trouble(
             "kafka",
             alone
-                ? "This process does not reach Kafka, so another one does its work. Check the network between this process and the brokers."
-                : "Kafka does not answer, so the service reads no records. Check that the brokers of capi.kafka.bootstrap-servers run."));
+                ? "This process cannot reach Kafka, so another process has taken over its work."
+                    + " Check the network between this process and the brokers."
+                : "Kafka does not answer, so the service cannot read records. Check that the"
+                    + " brokers in capi.kafka.bootstrap-servers are running."));
   }
 }

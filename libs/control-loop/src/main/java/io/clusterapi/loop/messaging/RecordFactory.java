@@ -317,7 +317,7 @@ final class RecordFactory {
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every JDK has SHA-256", e);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a tree is always written", e);
+      throw new IllegalStateException("cannot serialize a JSON tree", e);
     }
   }
 }

@@ -111,7 +111,7 @@ public class Relay implements HealthIndicator {
     this.vertx = vertx;
     this.skipped =
         Counter.builder("capi.relay.skipped")
-            .description("Events that cannot be published because Kafka refuses them as they are")
+            .description("Events that cannot be published because Kafka rejects them")
             .register(metrics);
     Gauge.builder("capi.relay.lag", () -> started ? Math.max(0, journal.newest() - sent) : 0)
         .description("Journal entries committed and not yet published")
@@ -262,14 +262,16 @@ public class Relay implements HealthIndicator {
   private List<Outgoing> findCorrections(List<LateRecords.Late> late, List<JournalEntry> current) {
     if (current.stream().anyMatch(entry -> entry.revision() > sent)) {
       // A correction must not overtake a deletion, whose tombstone names the deleted object.
-      throw new IllegalStateException("a change of the same object is not published yet");
+      throw new IllegalStateException("a change to the same object has not been published yet");
     }
     List<Outgoing> records =
         late.stream()
             .flatMap(one -> factory.correction(one, current, sent, Instant.now()).stream())
             .toList();
     if (!records.isEmpty()) {
-      LOG.infof("%d records came late; their keys are published again", records.size());
+      LOG.infof(
+          "%d records reached Kafka out of order; republishing the current state of their keys",
+          records.size());
     }
     return records;
   }
@@ -380,7 +382,8 @@ public class Relay implements HealthIndicator {
     if (!complained) {
       complained = true;
       LOG.warnf(
-          "events cannot be published (%s); writes go on, the relay tries again every %d ms",
+          "events cannot be published (%s); API writes still succeed, and publishing is retried"
+              + " every %d ms",
           failure.getMessage(), RETRY_MS);
     }
     if (stopped) {

@@ -170,7 +170,7 @@ public class ReplicaConsumer implements HealthIndicator {
         sampler.suspectLoss();
         if (System.nanoTime() - warnFrom >= 0) {
           warnFrom = System.nanoTime() + WARN_EVERY.toNanos();
-          LOG.warnf("this replica waits for its consumer group: %s", e.getMessage());
+          LOG.warnf("this replica is waiting for its consumer group: %s", e.getMessage());
         }
         LockSupport.parkNanos(TRY_AGAIN.toNanos());
       } catch (WrongSetting e) {

@@ -209,7 +209,7 @@ public class StatesConsumer implements HealthIndicator {
 
   private ReceivedState read(ConsumerRecord<String, byte[]> record) {
     if (record.key() == null) {
-      throw new EventCodec.UnreadableEvent("no key; wanted namespace/cluster/kind/name");
+      throw new EventCodec.UnreadableEvent("no key; expected namespace/cluster/kind/name");
     }
     RecordKey key = RecordKey.parse(record.key());
     Placement.require(ownership, new ClusterKey(key.namespace(), key.cluster()), record);

@@ -111,7 +111,9 @@ public class TopicCheck {
   }
 
   private void failed(Throwable failure) {
-    LOG.infof("the search for late records is repeated in a minute: %s", failure.getMessage());
+    LOG.infof(
+        "the check for out-of-order Kafka records failed; retrying in a minute: %s",
+        failure.getMessage());
     checkAfter(EVERY);
   }
 }

@@ -83,7 +83,7 @@ public class TopicSetup {
   /** Blocks until clients of Kafka can be made. Before that, the channels would fail the start. */
   public void awaitClients() {
     if (!ServerWait.await(setup::findObstacle, LOG::warn)) {
-      throw new ConfigurationException("stopped while it waited for Kafka");
+      throw new ConfigurationException("stopped while waiting for Kafka");
     }
   }
 

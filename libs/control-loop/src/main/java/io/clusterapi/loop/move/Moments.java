@@ -47,7 +47,7 @@ final class Moments {
       open.put(moment, new Open(connection, System.nanoTime()));
       return moment;
     } catch (SQLException e) {
-      throw new IllegalStateException("the database gives no snapshot", e);
+      throw new IllegalStateException("cannot export a database snapshot", e);
     }
   }
 

@@ -50,7 +50,7 @@ final class MoveTransitions {
       // Outside the fence there are only copies of objects. Their planners start from nothing.
       boolean fenced = move.namespaces().contains(entry.namespace());
       if (!fenced && entry.type() != MoveEntry.Type.OBJECT) {
-        throw new MoveRefused(entry.key() + " is in none of the namespaces that move");
+        throw new MoveRefused(entry.key() + " is not in any of the namespaces being moved");
       }
       switch (entry.type()) {
         case OBJECT ->
@@ -145,7 +145,8 @@ final class MoveTransitions {
     String uid = write.object().getMetadata().getUid();
     if (before != null && !before.uid().equals(uid)) {
       throw new MoveRefused(
-          "an adopted host needs the name of %s: run clusterctl move --abort, and delete that object"
+          ("cannot adopt an instance, because %s already uses its name: run clusterctl move"
+                  + " --abort, and delete that object")
               .formatted(MoveEntry.key(before.kind().kind(), before.namespace(), before.name())));
     }
     ObjectNode tree = Mapper.toTree(write.object());
@@ -169,7 +170,7 @@ final class MoveTransitions {
         write.memory() == null ? null : Mapper.valueToTree(write.memory()),
         List.of(
             new Note(
-                MoveReason.HostsAdopted, "the cluster's hosts have changed since the backup")));
+                MoveReason.HostsAdopted, "the cluster's instances have changed since the backup")));
   }
 
   static Transition remembering(List<Transition.MemoryWrite> memories) {
@@ -184,7 +185,8 @@ final class MoveTransitions {
     Note because =
         new Note(
             MoveReason.HeldAfterRestore,
-            "The management plane was restored, and this cluster may differ from the backup. An administrator sees why with clusterctl restore --status");
+            "The management plane was restored, and this cluster may differ from the backup. For"
+                + " details, an administrator can run clusterctl restore --status");
     ObjectNode next = cluster.object().deepCopy();
     var conditions =
         Conditions.set(
@@ -220,7 +222,7 @@ final class MoveTransitions {
         || !object.at("/metadata/uid").asText().equals(entry.uid())
         || !object.at("/metadata/name").asText().equals(entry.name())
         || !object.at("/metadata/namespace").asText().equals(entry.namespace())) {
-      throw new MoveRefused(entry.key() + " comes with the content of another object");
+      throw new MoveRefused(entry.key() + " was sent with the content of a different object");
     }
     try {
       Mapper.fromTree(object, kind(entry).type());

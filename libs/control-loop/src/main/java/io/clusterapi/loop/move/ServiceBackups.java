@@ -99,7 +99,8 @@ class ServiceBackups implements BackupParticipant {
     List<String> peers = read(inventory.at(moment).movingWith());
     if (!peers.isEmpty()) {
       throw new MoveRefused(
-          "a move or restore with " + peers.get(0) + " is open: finish it before a backup");
+          "a move or restore with " + peers.get(0) +
+              " is in progress: finish it before taking a backup");
     }
     return read(inventory.at(moment).namespaces());
   }
@@ -166,7 +167,8 @@ class ServiceBackups implements BackupParticipant {
   @Override
   public Optional<CloudSearch> search(String id, CloudAccount account) {
     Surveyor surveyor =
-        surveys.surveyor().orElseThrow(() -> new MoveRefused("this service has no cloud"));
+        surveys.surveyor().orElseThrow(() -> new MoveRefused(
+            "this service is not an infrastructure provider"));
     return searches.ask(List.of(id, account), () -> surveyor.search(account));
   }
 
@@ -180,7 +182,7 @@ class ServiceBackups implements BackupParticipant {
     Move move = restore(id);
     if (move.phase().decided() || !move.clusters().contains(adoption.cluster().toString())) {
       throw new MoveRefused(
-          "%s does not stand still for %s".formatted(adoption.cluster(), move.title()));
+          "%s is not paused for %s".formatted(adoption.cluster(), move.title()));
     }
     List<HostAdopter.Write> writes = surveys.plan(adoption);
     if (!writes.isEmpty()) {

@@ -88,7 +88,7 @@ public class ServiceMoves implements MoveParticipant {
     Optional<Move> open = open();
     if (open.isPresent()
         && (!open.get().id().equals(move.id()) || open.get().side() != move.side())) {
-      throw new MoveRefused(open.get().title() + " is open: finish or abort it first");
+      throw new MoveRefused(open.get().title() + " is in progress: finish or abort it first");
     }
     if (get(moves.find(move.id())).isEmpty()) {
       refuseHeldClusters(move);
@@ -146,7 +146,7 @@ public class ServiceMoves implements MoveParticipant {
     Move move = receiving(id);
     for (MoveEntry entry : entries) {
       if (!move.namespaces().contains(entry.namespace()) || !hasArrived(entry)) {
-        throw new MoveRefused(entry.key() + " is no part of " + move.title());
+        throw new MoveRefused(entry.key() + " is not part of " + move.title());
       }
     }
     Surveys.Result result = surveys.survey(read(entries));
@@ -168,7 +168,8 @@ public class ServiceMoves implements MoveParticipant {
   private Move receiving(String id) {
     Move move = undecided(id);
     if (move.side() != Move.Side.TARGET || !fence.isClosed()) {
-      throw new MoveRefused("only the target of a move takes objects, once it stands still");
+      throw new MoveRefused(
+          "only the target of a move accepts objects, and only after it has paused the namespaces");
     }
     return move;
   }
@@ -207,7 +208,7 @@ public class ServiceMoves implements MoveParticipant {
                           .computeIfAbsent(entry.namespace(), name -> get(moves.arrivals(name)))
                           .get(entry.key()));
       if (!moved) {
-        throw new MoveRefused(entry.key() + " is no part of " + move.title());
+        throw new MoveRefused(entry.key() + " is not part of " + move.title());
       }
     }
     get(commits.commit(transitions.departure(move, read(entries))));
@@ -217,7 +218,7 @@ public class ServiceMoves implements MoveParticipant {
   public synchronized void release(String id) {
     Move move = known(id);
     if (!move.phase().decided()) {
-      throw new MoveRefused(move.title() + " is not decided yet");
+      throw new MoveRefused(move.title() + " has not been committed or aborted yet");
     }
     if (!move.ended() && move.givesUp()) {
       refuseLeftovers(move);
@@ -238,7 +239,8 @@ public class ServiceMoves implements MoveParticipant {
           && move.namespaces().contains(held.namespace())
           && (move.clusters().isEmpty() || move.clusters().contains(held.toString()))) {
         throw new MoveRefused(
-            "cluster %s is held since a restore: see clusterctl restore --status, and release it first"
+            ("cluster %s has been held since a restore: see clusterctl restore --status, and"
+                    + " release it first")
                 .formatted(held));
       }
     }

@@ -32,7 +32,7 @@ import java.util.Optional;
 @ApplicationScoped
 class Surveys {
   private static final Duration DATABASE = Duration.ofSeconds(60);
-  private static final String LET_UPSTREAM = ".\nLet upstream finish this change, or take it back.";
+  private static final String LET_UPSTREAM = ".\nLet upstream finish this change, or revert it.";
 
   private final ServiceDefinition definition;
   private final StoredSnapshots snapshots;
@@ -105,7 +105,7 @@ class Surveys {
   private HostAdopter adopter() {
     return adopters.stream()
         .findFirst()
-        .orElseThrow(() -> new MoveRefused("this service adopts no hosts"));
+        .orElseThrow(() -> new MoveRefused("this service cannot adopt instances"));
   }
 
   private ClusterSnapshot read(ClusterName cluster) {

@@ -297,7 +297,7 @@ public class ClusterRows {
               codec.decode(row.getBuffer("payload").getBytes())));
     } catch (EventCodec.UnreadableEvent e) {
       LOG.errorf(
-          "the view of %s %s/%s from %s cannot be read: %s",
+          "the stored copy of %s %s/%s from %s cannot be read: %s",
           row.getString("kind"),
           row.getString("namespace"),
           row.getString("name"),

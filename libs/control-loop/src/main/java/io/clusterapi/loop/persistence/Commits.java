@@ -108,7 +108,7 @@ public class Commits {
             .register(metrics);
     this.conflicts =
         Counter.builder("capi.transitions.conflicts")
-            .description("Transitions refused because an object had moved on")
+            .description("Transitions rejected because an object had been modified")
             .register(metrics);
   }
 
@@ -370,7 +370,7 @@ public class Commits {
         listener.committed(entries, origin);
       } catch (RuntimeException e) {
         // The commit stands, and the transitions behind it must continue.
-        LOG.errorf(e, "a listener of commits failed");
+        LOG.errorf(e, "a commit listener failed");
       }
     }
   }
@@ -440,7 +440,7 @@ public class Commits {
     private static final long serialVersionUID = 1L;
 
     public AlreadyTaken() {
-      super("command taken before");
+      super("the command was already applied");
     }
   }
 }

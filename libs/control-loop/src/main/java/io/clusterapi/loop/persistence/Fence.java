@@ -32,7 +32,8 @@ public class Fence {
      */
     Moving(String namespace, String move) {
       super(
-          "the namespace %s takes no changes during %s. Wait for its end; if it was interrupted, run the same command again, or clusterctl move --abort"
+          ("the namespace %s is read-only during %s. Wait for it to finish; if it was interrupted,"
+                  + " run the same command again, or clusterctl move --abort")
               .formatted(namespace, move));
     }
   }

@@ -88,7 +88,7 @@ public class Journal {
         listener.run();
       } catch (RuntimeException e) {
         // A listener that fails must not stop the writes.
-        LOG.errorf(e, "a listener of the journal failed");
+        LOG.errorf(e, "a journal listener failed");
       }
     }
     followers.wake();
@@ -342,7 +342,9 @@ public class Journal {
   public static Kind kind(String text) {
     Kind kind = KINDS_BY_TEXT.get(text);
     if (kind == null) {
-      throw new IllegalStateException("the store holds a kind this version does not know: " + text);
+      throw new IllegalStateException(
+          "the database contains a kind that this version does not know: "
+              + text);
     }
     return kind;
   }

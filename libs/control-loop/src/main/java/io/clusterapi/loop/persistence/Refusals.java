@@ -33,7 +33,8 @@ public final class Refusals {
     if (failure instanceof PgException pg) {
       if (CONFLICT.equals(pg.getSqlState())) {
         return new ResourceStore.Conflict(
-            "the object has been modified; read it again and apply the change to what you find");
+            "the object has been modified; read it again and apply your change to the latest"
+                + " version");
       }
       if (MOVING.equals(pg.getSqlState())) {
         return new Fence.Moving(transition.resources().get(0).namespace(), "a move");

@@ -109,7 +109,9 @@ public class ReplicaCommits {
         .map(
             rows -> {
               if (rows.size() == 0) {
-                throw ownership.superseded("the database refused a commit for its term");
+                throw ownership.superseded(
+                    "the database rejected a commit because this replica no longer owns the"
+                        + " partition");
               }
               Row row = rows.iterator().next();
               if (row.getLong(0) > 0 || row.getLong(1) > journal.newest()) {
@@ -137,7 +139,9 @@ public class ReplicaCommits {
         .map(
             rows -> {
               if (rows.size() == 0) {
-                throw ownership.superseded("the database refused received states for their term");
+                throw ownership.superseded(
+                    "the database rejected received states because this replica no longer owns the"
+                        + " partition");
               }
               Row row = rows.iterator().next();
               announcements.announce(row.getLong(1));

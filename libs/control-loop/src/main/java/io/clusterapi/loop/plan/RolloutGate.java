@@ -326,6 +326,6 @@ public final class RolloutGate {
         false,
         RolloutWait.CONDITION_REASON,
         (isRotationDue() ? cluster.describeWait() : cluster.describeEditWait())
-            .orElse("The change waits for its permit"));
+            .orElse("The change is waiting for a rollout permit"));
   }
 }

@@ -111,7 +111,7 @@ public class KafkaRecovery implements HealthIndicator {
     state = stored;
     if (stored.underWay()) {
       if (!fence.hasStaleViews()) {
-        LOG.info("Kafka is being rebuilt from the database; the clusters wait");
+        LOG.info("Kafka is being rebuilt from the database; reconciliation is paused");
       }
       fence.setStaleViews(true);
       watchers.forEach(watcher -> watcher.complete(null));
@@ -163,11 +163,11 @@ public class KafkaRecovery implements HealthIndicator {
 
   private static String describe(RecoveryState state) {
     return switch (state.phase()) {
-      case Preparing -> "This service repairs the topics and resets its offsets.";
-      case Republishing -> "This service publishes its objects again.";
-      case CatchingUp, Finished -> "This service reads what the others have published.";
+      case Preparing -> "This service is repairing the topics and resetting its offsets.";
+      case Republishing -> "This service is republishing its objects.";
+      case CatchingUp, Finished -> "This service is reading what the others have published.";
       case Prepared, Republished ->
-          "This service waits for %s. The gateway and all services must run."
+          "This service is waiting for %s. The gateway and all services must be running."
               .formatted(state.awaited().isEmpty() ? "the gateway" : state.awaited());
     };
   }
@@ -216,7 +216,8 @@ public class KafkaRecovery implements HealthIndicator {
       if (!stopped && (unrepairable || fence.hasStaleViews()) && hasPassed(WARN_EVERY, warnedAt)) {
         warnedAt = System.nanoTime();
         LOG.warnf(
-            "the recovery of Kafka waits: %s", unrepairable ? e.getMessage() : PlainWords.of(e));
+            "the recovery of Kafka is blocked: %s",
+            unrepairable ? e.getMessage() : PlainWords.of(e));
       }
       LOG.debug("a step of the recovery of Kafka failed", e);
       Thread.sleep(BETWEEN_CHECKS.toMillis());

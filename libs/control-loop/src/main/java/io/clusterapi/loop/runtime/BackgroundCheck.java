@@ -70,7 +70,7 @@ class BackgroundCheck {
     this.clock = clock;
     commits.onCommit((entries, origin) -> busySince = System.nanoTime());
     Gauge.builder("capi.reconcile.unchecked", unchecked::count)
-        .description("Clusters that this process has not planned since it took them")
+        .description("Clusters that this process has not reconciled since it took them over")
         .register(metrics);
   }
 
@@ -82,7 +82,9 @@ class BackgroundCheck {
     rows.survey()
         .chain(stored -> hints.read().map(deadlines -> Map.entry(stored, deadlines)))
         .onFailure()
-        .invoke(failure -> LOG.warnf("the check of the clusters waits: %s", failure.getMessage()))
+        .invoke(failure -> LOG.warnf(
+            "the initial check of the clusters is delayed: %s",
+            failure.getMessage()))
         .onFailure()
         .retry()
         .withBackOff(Duration.ofMillis(300), Duration.ofSeconds(5))

@@ -132,7 +132,7 @@ final class CollectionWatch<T> {
   /** A policy must not end a soak on health that nobody observes. */
   private synchronized void openLater(Throwable failure) {
     LOG.warnf(
-        "the %s of %s are read again: %s",
+        "listing the %s of %s again: %s",
         request.kind().plural(), request.scope().orElse("all namespaces"), failure.getMessage());
     complete = false;
     vertx.setTimer(2_000, timer -> open());

@@ -35,7 +35,8 @@ class ControlLoop {
     this.replica = replica;
     Gauge.builder("capi.leading", () -> leadership.isServing() && leadership.isHeld() ? 1 : 0)
         .description(
-            "1 in the process that leads its service, 0 in one that waits or is cut off from the database")
+            "1 in the process that leads its service, 0 in one that is on standby or is cut off"
+                + " from the database")
         .register(metrics);
   }
 

@@ -94,7 +94,7 @@ class Foundation {
       if (!Outage.caused(e)) {
         throw new IllegalStateException("the tables cannot be prepared", e);
       }
-      LOG.warnf("the database went away during the start: %s", e.getMessage());
+      LOG.warnf("the database became unavailable during startup: %s", e.getMessage());
       return false;
     }
   }
@@ -106,7 +106,7 @@ class Foundation {
 
   /** Prepares the tables on a worker, once the leader's lock is free. */
   void awaitTurn() {
-    LOG.info("another process of this service leads; this one waits for its turn");
+    LOG.info("another process of this service is the leader; this one is on standby");
     locks.leaderLock().thenRunAsync(this::takeOver, Infrastructure.getDefaultWorkerPool());
   }
 

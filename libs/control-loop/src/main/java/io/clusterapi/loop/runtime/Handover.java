@@ -68,7 +68,7 @@ class Handover {
     Predicate<ClusterKey> leaving = within(partitions);
     if (!completes(operations.drain(leaving), LONGEST_TRY)) {
       throw ownership.superseded(
-          "a try of an operation keeps this replica from giving up partitions " + partitions);
+          "a running operation prevents this replica from releasing partitions " + partitions);
     }
     operations.forgetClusters(leaving);
     // The next owner checks them.

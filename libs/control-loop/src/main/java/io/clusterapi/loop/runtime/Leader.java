@@ -110,6 +110,8 @@ class Leader {
         .subscribe()
         .with(
             done -> {},
-            failure -> LOG.warnf("the Secrets were not sealed again: %s", failure.getMessage()));
+            failure -> LOG.warnf(
+                "the Secrets could not be re-encrypted: %s",
+                failure.getMessage()));
   }
 }

@@ -124,7 +124,7 @@ class OperationRunner {
     this.changes = changes;
     this.waiting = new OperationQueue<>(atOnce, this::atOnceOf, storms, this::next);
     Gauge.builder("capi.operations.in.flight", () -> size())
-        .description("Operations begun and not ended")
+        .description("Operations in progress")
         .register(metrics);
     changes.listen(this::wake);
   }
@@ -321,7 +321,7 @@ class OperationRunner {
     }
     Duration delay = tried.backoff.after(failure);
     LOG.debugf(
-        "operation %s of %s failed at try %d: %s: %s",
+        "operation %s of %s failed on attempt %d: %s: %s",
         tried.intent.type(), tried.clusterKey, tried.attempt, problem.reason(), problem.message());
     Instant retryAt = clock.instant().plus(delay);
     // Reported before the next try can end. If the failure arrived after the success of that try,

@@ -25,7 +25,7 @@ final class ReconcileMetrics {
     waiting =
         counter(
             "capi.conditions.waiting",
-            "Changes of conditions' wording that waited for another change");
+            "Changes to condition messages that were deferred until the next write");
     plans = counter("capi.planning.plans", "Plans of an object or of a cluster");
     reads = counter("capi.planning.reads", "Objects and states that planning read from lists");
   }

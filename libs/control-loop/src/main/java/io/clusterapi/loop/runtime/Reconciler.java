@@ -221,7 +221,7 @@ class Reconciler {
       }
       metrics.faults("").increment();
       LOG.errorf(
-          "cluster %s cannot be committed after %d tries: %s",
+          "changes to cluster %s cannot be saved after %d attempts: %s",
           attempts.key, attempts.conflicts, failure.getMessage());
       attempts.conflicts = 0;
       return pause(PAUSE_OF_STUCK);
@@ -229,7 +229,7 @@ class Reconciler {
     if (refused) {
       // The database works, but refuses this plan.
       metrics.faults("").increment();
-      LOG.errorf("cluster %s cannot be committed: %s", attempts.key, failure.getMessage());
+      LOG.errorf("changes to cluster %s cannot be saved: %s", attempts.key, failure.getMessage());
       return pause(PAUSE_OF_STUCK);
     }
     LOG.warnf("cluster %s waits: %s", attempts.key, failure.getMessage());

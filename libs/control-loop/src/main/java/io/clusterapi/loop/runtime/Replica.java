@@ -159,7 +159,7 @@ class Replica implements Locks.Work {
         return;
       } catch (RuntimeException e) {
         // The next status brings the next try.
-        LOG.warnf("this process waits: %s", e.getMessage());
+        LOG.warnf("this process is waiting: %s", e.getMessage());
         if (Outage.caused(e)) {
           firstLead.complete(null);
         } else {

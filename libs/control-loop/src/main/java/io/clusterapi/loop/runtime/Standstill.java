@@ -82,7 +82,7 @@ public class Standstill {
     Gauge.builder(
             "capi.move.namespaces",
             () -> fence.move().map(move -> move.namespaces().size()).orElse(0))
-        .description("Namespaces that stand still for a move")
+        .description("Namespaces that are paused for a move")
         .register(metrics);
     Gauge.builder("capi.restore.held.clusters", () -> fence.held().size())
         .description("Clusters that wait for their release after a restore")
@@ -188,7 +188,7 @@ public class Standstill {
       operations.forgetClusters(this::isFenced);
       flushHere();
       fence.close();
-      LOG.infof("namespaces %s stand still for %s", move.namespaces(), move.title());
+      LOG.infof("namespaces %s are paused for %s", move.namespaces(), move.title());
     }
     flushHere();
     return true;

@@ -105,7 +105,8 @@ public class WorkQueue implements Intake {
         .register(metrics);
     Gauge.builder("capi.storm.pause", () -> storms.pause().toNanos() / 1e9)
         .baseUnit("seconds")
-        .description("Time between two starts of work for a namespace that yields to others")
+        .description(
+            "Delay between reconciliations in a namespace that is throttled in favor of others")
         .register(metrics);
     Gauge.builder("capi.lanes.waiting", () -> waiting())
         .description("The former name of capi_reconcile_waiting")

@@ -33,7 +33,7 @@ class LoginsTest {
     for (int minute = 0; minute < 120; minute++) {
       for (int cluster = 0; cluster < 20; cluster++) {
         assertThat(logIn(logins, "team-" + cluster, "wrong"))
-            .contains("vCenter refused the credentials of Secret team-" + cluster + "/login");
+            .contains("vCenter rejected the credentials of Secret team-" + cluster + "/login");
       }
       clock.advance(Duration.ofMinutes(1));
     }
@@ -47,7 +47,7 @@ class LoginsTest {
         IntStream.range(0, 2000).mapToObj(n -> begin(logins, "team", "wrong")).toList();
     answers.complete(null);
 
-    assertThat(all).allSatisfy(one -> assertThat(outcome(one)).contains("refused"));
+    assertThat(all).allSatisfy(one -> assertThat(outcome(one)).contains("rejected"));
     assertThat(refusals).hasSize(1);
   }
 
@@ -81,7 +81,7 @@ class LoginsTest {
         IntStream.range(0, 8).mapToObj(n -> begin(newProcess(), "team-" + n, "wrong")).toList();
     answers.complete(null);
 
-    assertThat(all).allSatisfy(one -> assertThat(outcome(one)).contains("refused"));
+    assertThat(all).allSatisfy(one -> assertThat(outcome(one)).contains("rejected"));
     assertThat(refusals).hasSize(4);
   }
 

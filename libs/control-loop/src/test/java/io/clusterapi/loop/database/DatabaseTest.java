@@ -164,8 +164,8 @@ class DatabaseTest {
 
     assertThatThrownBy(() -> new Migration(database).run())
         .isInstanceOf(WrongSetting.class)
-        .hasMessageContaining("schema newer (capi.postgres.schema) are of version 999")
-        .hasMessageContaining("Start the newer program again");
+        .hasMessageContaining("schema newer (capi.postgres.schema) are at version 999")
+        .hasMessageContaining("Start the newer release again");
   }
 
   @Test

@@ -110,13 +110,13 @@ class ServiceMovesTest {
     List<MoveEntry> arrived = all.stream().filter(MoveEntry::arrived).toList();
 
     assertThatThrownBy(() -> moves.remove(move.id(), arrived)).hasMessageContaining("is HELD");
-    assertThatThrownBy(() -> moves.release(move.id())).hasMessageContaining("not decided");
-    assertThatThrownBy(() -> moves.hold(move(Side.SOURCE))).hasMessageContaining("is open");
+    assertThatThrownBy(() -> moves.release(move.id())).hasMessageContaining("not been committed");
+    assertThatThrownBy(() -> moves.hold(move(Side.SOURCE))).hasMessageContaining("is in progress");
     moves.advance(move.in(Phase.ABORTED), Phase.HELD);
     assertThat(moves.advance(move.in(Phase.COMMITTED), Phase.ABORTED)).isEqualTo(Phase.ABORTED);
     assertThatThrownBy(() -> moves.write(move.id(), items)).hasMessageContaining("ABORTED already");
     assertThatThrownBy(() -> moves.remove(move.id(), all))
-        .hasMessageContaining("resident is no part");
+        .hasMessageContaining("resident is not part");
     assertThatThrownBy(() -> moves.release(move.id())).hasMessageContaining("guest is still here");
     moves.remove(move.id(), arrived);
     moves.release(move.id());

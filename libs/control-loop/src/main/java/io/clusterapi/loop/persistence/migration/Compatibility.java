@@ -43,7 +43,10 @@ final class Compatibility {
               Integer.parseInt(query(connection, "select oldest_build from compatibility").get(0));
           if (newest < oldest) {
             throw new WrongSetting(
-                "The tables in schema %s (capi.postgres.schema) are of version %s and need a program that knows version %d; this program knows them up to version %d. Start the newer program again, or restore the backup from before the upgrade."
+                ("The tables in schema %s (capi.postgres.schema) are at version %s and require a"
+                        + " release that supports version %d; this release supports up to version"
+                        + " %d. Start the newer release again, or restore the backup from before"
+                        + " the upgrade.")
                     .formatted(database.schema(), tables, oldest, newest));
           }
         });
@@ -76,7 +79,8 @@ final class Compatibility {
           int stored = Integer.parseInt(query(connection, level.formatted(newest, newest)).get(0));
           if (stored > newest) {
             LOG.warnf(
-                "the feature level is %d, and this version knows level %d: it keeps newer kinds and fields, but does not act on them",
+                "the feature level is %d, but this version supports only level %d: it keeps newer"
+                    + " kinds and fields, but does not act on them",
                 stored, newest);
           }
           storeSchemas(connection);

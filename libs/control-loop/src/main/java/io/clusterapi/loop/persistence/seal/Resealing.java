@@ -120,7 +120,9 @@ public class Resealing implements HealthIndicator {
     this.gauge =
         MultiGauge.builder("capi.stored.secrets")
             .description(
-                "Stored versions of Secrets by their key and its line in capi.secrets.key-file, counted after a start and after each change of that file")
+                "Stored versions of Secrets, by encryption key and its line in"
+                    + " capi.secrets.key-file, counted at startup and after each change of that"
+                    + " file")
             .register(metrics);
   }
 
@@ -137,13 +139,16 @@ public class Resealing implements HealthIndicator {
       return Optional.of(
           new Trouble(
               "secrets",
-              "No key of capi.secrets.key-file opens some stored Secrets, so their clusters wait. Add the key that sealed them as a further line."));
+              "No key in capi.secrets.key-file decrypts some stored Secrets, so their clusters are"
+                  + " blocked. Add the key that encrypted them as another line."));
     }
     if (count != null && count.underRemovedKeys() > 0) {
       return Optional.of(
           new Trouble(
               "secrets",
-              "Stored Secrets need a key that capi.secrets.key-file no longer has. Only this process still holds that key, and it seals them again. Do not restart it."));
+              "Stored Secrets need a key that capi.secrets.key-file no longer has. Only this"
+                  + " process still holds that key, and it is re-encrypting them. Do not"
+                  + " restart it."));
     }
     return Optional.empty();
   }
@@ -212,7 +217,7 @@ public class Resealing implements HealthIndicator {
     try {
       secret = (ObjectNode) Mapper.json().readTree(stored);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a stored Secret is no JSON", e);
+      throw new IllegalStateException("a stored Secret is not JSON", e);
     }
     if (!SecretSeal.isSealed(secret)) {
       return Optional.empty();
@@ -232,20 +237,24 @@ public class Resealing implements HealthIndicator {
     lastCount = count;
     if (count.locked > 0) {
       LOG.errorf(
-          "no key of capi.secrets.key-file opens %d stored Secrets, such as %s; their clusters wait. Add the key that sealed them as a further line",
+          "no key in capi.secrets.key-file decrypts %d stored Secrets, such as %s; their clusters"
+              + " are blocked. Add the key that encrypted them as another line",
           count.locked, count.firstLocked);
     }
     for (SecretKeySpec key : count.keys.removed()) {
       if (count.of(key) > 0) {
         LOG.warnf(
-            "capi.secrets.key-file no longer has the key %s, which sealed %d stored Secrets. This process keeps that key; do not stop it before capi_stored_secrets is 0 for the key",
+            "capi.secrets.key-file no longer has the key %s, which encrypted %d stored Secrets."
+                + " This process keeps that key; do not stop it before capi_stored_secrets is 0"
+                + " for the key",
             id(key), count.of(key));
       }
     }
     boolean hasFormerKeys = count.keys.all().count() > 1;
     if (count.underFormerKeys() > 0) {
       LOG.infof(
-          "%d stored Secrets were under a former key of capi.secrets.key-file, and are sealed with the first",
+          "%d stored Secrets used an older key in capi.secrets.key-file and are being re-encrypted"
+              + " with the first key",
           count.underFormerKeys());
       quietRuns = 0;
       nextRun = clock.instant();
@@ -253,7 +262,7 @@ public class Resealing implements HealthIndicator {
     }
     if (++quietRuns == 1 && hasFormerKeys && count.locked == 0) {
       LOG.infof(
-          "all stored Secrets are sealed with %s, the first key of capi.secrets.key-file",
+          "all stored Secrets are encrypted with %s, the first key in capi.secrets.key-file",
           id(count.keys.first()));
     }
     // A locked Secret may go without a change of the file, and the health must show that.

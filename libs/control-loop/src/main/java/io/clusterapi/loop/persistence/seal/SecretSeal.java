@@ -74,13 +74,16 @@ public class SecretSeal {
 
     SecretKeyMissing(String secret) {
       super(
-          "no key of capi.secrets.key-file opens Secret %s; the operator must add the key that sealed it as a further line"
+          ("no key in capi.secrets.key-file decrypts Secret %s; the operator must add the key that"
+                  + " encrypted it as another line")
               .formatted(secret));
     }
 
     @Override
     public String plainWords() {
-      return "no key of capi.secrets.key-file opens a stored Secret; the operator must add the key that sealed it as a further line";
+      return
+          "no key in capi.secrets.key-file decrypts a stored Secret; the operator must add the key"
+              + " that encrypted it as another line";
     }
   }
 
@@ -138,7 +141,7 @@ public class SecretSeal {
       secret.setAll((ObjectNode) Mapper.json().readTree(contents));
       return secret;
     } catch (IOException e) {
-      throw new IllegalStateException("a sealed Secret does not hold JSON", e);
+      throw new IllegalStateException("a decrypted Secret is not JSON", e);
     }
   }
 
@@ -230,7 +233,7 @@ public class SecretSeal {
       byte[] bytes = Base64.getMimeDecoder().decode(line);
       if (bytes.length != 32) {
         throw new IllegalStateException(
-            "line %d holds %d bytes, wanted 32 in base64"
+            "line %d holds %d bytes, expected 32 in base64"
                 .formatted(parsed.size() + 1, bytes.length));
       }
       parsed.add(new SecretKeySpec(bytes, "AES"));

@@ -63,7 +63,8 @@ final class Dependants {
   private static void orphan(WorkingSnapshot snapshot, LoadedObject owner, List<Step> steps) {
     if (!owner.stored().kind().orphanable()) {
       // A user set the finalizer beforehand. The owner needs its dependants to end them in order.
-      steps.add(release(owner, Propagation.ORPHAN, "its kind cannot leave dependants behind"));
+      steps.add(release(owner, Propagation.ORPHAN,
+          "its kind does not support orphaning dependents"));
       return;
     }
     String uid = owner.stored().uid();
@@ -81,7 +82,7 @@ final class Dependants {
               new Note(
                   LoopReason.Orphaned, "its owner " + name(owner) + " is deleted without it")));
     }
-    steps.add(release(owner, Propagation.ORPHAN, "its dependants no longer refer to it"));
+    steps.add(release(owner, Propagation.ORPHAN, "its dependents no longer refer to it"));
   }
 
   private static void deleteFirst(WorkingSnapshot snapshot, LoadedObject owner, List<Step> steps) {
@@ -94,12 +95,13 @@ final class Dependants {
             new Step(
                 Action.DELETE,
                 dependant.typed(),
-                new Note(LoopReason.OwnerDeleting, "its owner " + name(owner) + " waits for it")));
+                new Note(LoopReason.OwnerDeleting, "its owner " + name(owner) +
+                    " is being deleted in the foreground")));
       }
       blocked |= blocks(dependant, uid);
     }
     if (!blocked) {
-      steps.add(release(owner, Propagation.FOREGROUND, "no dependant blocks its deletion"));
+      steps.add(release(owner, Propagation.FOREGROUND, "no dependent blocks its deletion"));
     }
   }
 

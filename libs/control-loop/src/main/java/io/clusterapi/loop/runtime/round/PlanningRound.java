@@ -209,7 +209,7 @@ public final class PlanningRound {
 
   private void reportUnsettled(List<Change> last) {
     faults.add(
-        "planning does not settle after %d rounds; touched: %s"
+        "planning does not converge after %d rounds; changed objects: %s"
             .formatted(MOST_ROUNDS, snapshot.touched().keySet()));
     Set<String> unsettled = new LinkedHashSet<>();
     for (Change change : last) {
@@ -224,7 +224,7 @@ public final class PlanningRound {
           .held(uid)
           .ifPresent(
               held -> {
-                showFailure(held, "planning does not settle: each round changes the plan again");
+                showFailure(held, "planning does not converge: each round changes the plan again");
                 effects.wakeAt(uid, Optional.of(snapshot.now().plus(RETRY_UNSETTLED)));
               });
     }
@@ -303,8 +303,8 @@ public final class PlanningRound {
     String uid = held.stored().uid();
     Kind kind = held.stored().kind();
     String message =
-        ("%s cannot plan this object: %s. Check the fields that were changed or left out last."
-                + " The service will try again.")
+        ("%s cannot plan this object: %s. Check the fields that were most recently changed or"
+                + " removed. The service will try again.")
             .formatted(definition.name(), cause);
     Optional<ObjectNode> committed =
         Optional.ofNullable(snapshot.touched().get(uid))

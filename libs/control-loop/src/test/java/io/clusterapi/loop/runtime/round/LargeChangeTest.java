@@ -109,7 +109,10 @@ class LargeChangeTest {
 
     List<Turn> turns = BoundedTurns.run(service, cluster, MOST, owner);
 
-    assertThat(turns.get(turns.size() - 1).faults()).singleElement().asString().contains("settle");
+    assertThat(turns.get(turns.size() - 1).faults())
+        .singleElement()
+        .asString()
+        .contains("converge");
   }
 
   private static Secret withType(Secret secret, String type) {

@@ -61,7 +61,7 @@ class PlanningFailureTest {
     assertThat(ready.getMessage())
         .startsWith("test-svc cannot plan this object: this is a fault of the product")
         .containsPattern("fault ID [0-9a-f]{8}")
-        .contains("Check the fields that were changed or left out last")
+        .contains("Check the fields that were most recently changed or removed")
         .doesNotContain("hunter2", "Exception");
     assertThat(result.reasons()).as("Events").contains("InternalError");
     assertThat(result.transition().toString()).doesNotContain("hunter2");
@@ -146,7 +146,10 @@ class PlanningFailureTest {
             machine.getSpec().version = next;
           }
         };
-    assertThat(cluster.reconcile().faults()).singleElement().asString().contains("does not settle");
+    assertThat(cluster.reconcile().faults())
+        .singleElement()
+        .asString()
+        .contains("does not converge");
     assertThat(ready("one").getReason()).isEqualTo("InternalError");
     assertThat(ready("two").getReason()).isEqualTo("InternalError");
     assertThat(ready("calm").getStatus()).isEqualTo("True");

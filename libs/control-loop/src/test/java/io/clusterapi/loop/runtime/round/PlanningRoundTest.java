@@ -384,7 +384,7 @@ class PlanningRoundTest {
     assertThat(cluster.reconcile().faults())
         .singleElement()
         .asString()
-        .contains("does not settle after 25 rounds");
+        .contains("does not converge after 25 rounds");
   }
 
   @Test
