@@ -3,7 +3,7 @@
 io.k8s.apimachinery.pkg.apis.meta.v1:
   ListMeta: {properties: {resourceVersion: string, continue: string}}
   Status:
-    description: A refusal, a failure, or the end of a deleted object.
+    description: A rejection, a failure, or the confirmation of a deletion.
     required: [kind, status]
     properties:
       kind: {type: string, enum: [Status]}
@@ -58,14 +58,14 @@ autoscaling.v1:
 io.k8s.api.core.v1:
   ObjectReference: {properties: {apiVersion: string, kind: string, namespace: string, name: string, uid: string}}
   Event:
-    description: An act of a service on an object.
+    description: An action that a service took on an object.
     properties: {apiVersion: string, kind: string, metadata: ObjectMeta, involvedObject: ObjectReference, reason: string, message: string,
                  type: string, action: string, eventTime: {type: string, nullable: true}, firstTimestamp: time, lastTimestamp: time, count: integer,
                  source: {properties: {component: string}}, reportingComponent: string, reportingInstance: string}
 
 io.k8s.events.v1:
   Event:
-    description: An act of a service on an object.
+    description: An action that a service took on an object.
     properties: {apiVersion: string, kind: string, metadata: ObjectMeta, regarding: ObjectReference, reason: string, note: string,
                  type: string, action: string, eventTime: {type: string, nullable: true}, deprecatedFirstTimestamp: time,
                  deprecatedLastTimestamp: time, deprecatedCount: integer, deprecatedSource: {properties: {component: string}},
@@ -73,7 +73,7 @@ io.k8s.events.v1:
 
 io.k8s.authorization.v1:
   SelfSubjectAccessReview:
-    description: Tells whether the caller has a right.
+    description: Tells whether the caller has a permission.
     properties:
       apiVersion: string
       kind: string
@@ -84,7 +84,7 @@ io.k8s.authorization.v1:
           nonResourceAttributes: {properties: {path: string, verb: string}}
       status: {properties: {allowed: boolean, reason: string}}
   SelfSubjectRulesReview:
-    description: Lists the caller's rights in a namespace.
+    description: Lists the caller's permissions in a namespace.
     properties:
       apiVersion: string
       kind: string
@@ -156,11 +156,11 @@ io.clusterapi:
       findings: [{properties: {result: string, subject: string, kind: string, name: string, field: string, found: string, remedy: string}}]
 
   WaitRequest:
-    description: A request for a past moment also brings its time and its objects.
+    description: For a request about a past time, the response includes that time and the objects as they were then.
     required: [cluster]
     properties: {cluster: string, at: time, objects: {type: array, maxItems: 500, items: AnyObject}}
   Wait:
-    description: The cause for which a cluster waits. It is empty if the Cluster does not exist.
+    description: What a cluster is waiting for. It is empty if the Cluster does not exist.
     properties: {cause: string, need: string, text: string, detail: string, object: string, since: time,
                  next: [{properties: {text: string, command: string}}], hold: Wait, unread: [string]}
 
@@ -183,12 +183,12 @@ io.clusterapi:
 
   KafkaRecoveryRequest: {description: "Without start, nothing changes.", properties: {start: boolean}}
   KafkaRecovery:
-    description: How far each service is with rebuilding Kafka from its database.
+    description: The progress of each service in rebuilding Kafka from its database.
     properties: {finished: boolean, services: {additionalProperties: {properties: {phase: string, round: integer}}}}
 
   FeatureLevelRequest: {description: "Without a level, nothing changes.", properties: {level: integer, force: boolean}}
   FeatureLevels:
-    description: The feature level of the plane and of each service.
+    description: The feature level of the management plane and of each service.
     properties: {level: integer, highest: integer, services: {additionalProperties: {properties: {level: integer, highest: integer}}}}
 
   Diagnostics:
@@ -235,8 +235,8 @@ io.clusterapi:
   ServiceInfo: {properties: {os: Texts, java: Texts, build: Texts}}
 
   SignInMethods: {properties: {oidc: boolean}}
-  SignInLink: {description: A link that signs its maker in to the page once., properties: {url: string, expires: time}}
+  SignInLink: {description: A single-use link that signs its creator in to the web UI., properties: {url: string, expires: time}}
   SignInRequest: {description: Either the secret of a link or a token., properties: {link: string, token: string}}
   Session:
-    description: A session of the page. Later requests show its cookie, and its key in the header X-Capi-Session.
+    description: A session of the web UI. Later requests send its cookie, and its key in the header X-Capi-Session.
     properties: {user: string, groups: [string], expires: time, allNamespaces: boolean, namespaces: [string], key: string}

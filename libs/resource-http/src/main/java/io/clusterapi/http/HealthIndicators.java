@@ -23,7 +23,7 @@ public class HealthIndicators {
     this.indicators = indicators;
     this.config = config;
     Gauge.builder("capi.health.troubles", () -> troubles().size())
-        .description("Jobs that this process cannot do; /q/health says why")
+        .description("Functions of this process that are failing; see /q/health for the cause")
         .register(metrics);
   }
 

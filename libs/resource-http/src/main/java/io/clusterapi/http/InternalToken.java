@@ -39,8 +39,8 @@ public final class InternalToken {
             .orElseThrow(
                 () ->
                     new IllegalStateException(
-                        "capi.internal.token-file is not set: name a file with the secret all"
-                            + " services share (at least "
+                        "capi.internal.token-file is not set: set it to a file with the token that"
+                            + " all services share (at least "
                             + SHORTEST
                             + " characters)"));
     return read("capi.internal.token-file", Path.of(path));
@@ -57,7 +57,7 @@ public final class InternalToken {
     int shortest = tokens.stream().mapToInt(String::length).min().orElse(0);
     if (shortest < SHORTEST) {
       throw new IllegalStateException(
-          "a line holds %d characters, at least %d are wanted".formatted(shortest, SHORTEST));
+          "a line has %d characters, expected at least %d".formatted(shortest, SHORTEST));
     }
     return tokens;
   }

@@ -309,7 +309,7 @@ public class ServiceClient {
                 Future.failedFuture(
                     new Failure(
                         Problem.OwnerAway,
-                        "its owner does not answer: " + PlainWords.of(failure),
+                        "the service that owns it does not answer: " + PlainWords.of(failure),
                         failure)))
         .map(answer -> new Reply(answer.code(), parse(answer.body())));
   }
@@ -391,7 +391,9 @@ public class ServiceClient {
           .failure(
               new Failure(
                   Problem.Refused,
-                  target + ": services never use accounts or their rights; correct the reference",
+                  target +
+                      ": services never access ServiceAccounts or RBAC objects; correct the"
+                          + " reference",
                   null));
     }
     return Uni.createFrom()
@@ -418,7 +420,7 @@ public class ServiceClient {
   }
 
   private static Failure unexpected(Target target, Reply reply) {
-    String plain = "its owner answered " + reply.code();
+    String plain = "the service that owns it answered " + reply.code();
     // The refusal of a Secret may quote the Secret.
     String message =
         target.kind().type() == Secret.class ? plain : reply.body().path("message").asText(plain);
@@ -439,7 +441,9 @@ public class ServiceClient {
           : Mapper.json().createObjectNode();
     } catch (IOException e) {
       // The parser's message quotes the answer, which may be a Secret.
-      throw new Failure(Problem.OwnerFailed, "the answer of its owner is not JSON", null);
+      throw new Failure(Problem.OwnerFailed,
+          "the response of the service that owns it is not JSON",
+          null);
     }
   }
 

@@ -97,7 +97,8 @@ class ServiceContact implements Contact {
         ? Optional.of(
             new HealthIndicator.Trouble(
                 "services",
-                "This process does not reach %s, so another one does its work. Check the network between the two."
+                ("This process cannot reach %s, so another process has taken over its work. Check"
+                        + " the network between the two.")
                     .formatted(peer)))
         : Optional.empty();
   }

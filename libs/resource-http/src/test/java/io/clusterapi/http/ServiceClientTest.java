@@ -83,9 +83,9 @@ class ServiceClientTest {
   @Test
   void noFailureQuotesASecret() {
     assertThat(fail(answering(422, "{\"message\":\"hunter2\"}").create(SECRET)))
-        .hasMessage("Secret s: its owner answered 422");
+        .hasMessage("Secret s: the service that owns it answered 422");
     assertThat(fail(answering(200, "hunter2").secret("a", "s")))
-        .hasMessage("Secret s: the answer of its owner is not JSON")
+        .hasMessage("Secret s: the response of the service that owns it is not JSON")
         .hasNoCause();
   }
 

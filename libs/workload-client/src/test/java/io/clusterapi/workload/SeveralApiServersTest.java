@@ -130,7 +130,7 @@ class SeveralApiServersTest {
     assertFails(NAME, proxy.url(scheme) + " answered " + answer);
 
     proxyUrl = proxyUrl.replace("plane", "other");
-    assertFails(NAME, proxy.url(scheme) + " refuses the login");
+    assertFails(NAME, proxy.url(scheme) + " rejects the credentials");
 
     proxy.close();
     assertFails(NAME, proxy.url(scheme) + " cannot be reached");

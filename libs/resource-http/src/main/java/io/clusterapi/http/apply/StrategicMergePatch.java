@@ -23,7 +23,7 @@ public final class StrategicMergePatch {
   /** Applies a patch to a copy. */
   public static JsonNode apply(JsonNode document, JsonNode patch, TypeShape shape) {
     if (!patch.isObject()) {
-      throw ApiFailure.badRequest("a strategic merge patch is an object");
+      throw ApiFailure.badRequest("a strategic merge patch must be an object");
     }
     return object(
         document instanceof ObjectNode object ? object : JsonNodeFactory.instance.objectNode(),

@@ -25,7 +25,7 @@ final class DeletionRules {
     }
     if (users.stream().anyMatch(user -> user.need() == Need.CLASS)) {
       return Optional.of(
-          "Clusters are made from it: "
+          "it is used by Clusters: "
               + users.stream()
                   .limit(3)
                   .map(user -> user.namespace() + "/" + user.name())

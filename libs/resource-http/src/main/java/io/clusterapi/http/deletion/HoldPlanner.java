@@ -62,7 +62,7 @@ public final class HoldPlanner implements ClusterPlanner {
     if (level < Features.HELD_CREDENTIALS.level()) {
       return new Effect.Update(
           Mapper.fromTree(Holds.release(Mapper.toTree(held)), kind.type()),
-          new Note(HoldReason.Released, "the feature level has fallen"));
+          new Note(HoldReason.Released, "the feature level was lowered"));
     }
     return watch(kind, held);
   }

@@ -91,7 +91,7 @@ public final class HoldWatch implements WatchRequestListener {
               found -> {},
               failure ->
                   LOG.debugf(
-                      "cannot review %s %s, trying again: %s",
+                      "cannot check whether %s %s is still in use, retrying: %s",
                       held.kind().kind(), held.name(), failure.getMessage()));
     }
 

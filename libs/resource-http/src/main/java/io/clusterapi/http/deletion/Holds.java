@@ -83,9 +83,9 @@ public final class Holds {
   static String describeStay(Kind kind) {
     String until =
         kind.type() == Secret.class
-            ? "for %d s, and then while a user is being deleted or protected"
+            ? "for %d s, and then while anything that uses it is being deleted or is protected"
                 .formatted(SECRET_WAIT.toSeconds())
-            : "until its last user is gone";
+            : "until nothing uses it";
     return "It stays " + until + "; --force deletes it at once";
   }
 

@@ -112,7 +112,7 @@ public final class PendingDeletions {
     String use =
         isMarked(object)
             ? "is used by " + object.at(ANNOTATIONS).path(UsageMarks.USED_BY).asText()
-            : "may be in use, and a service does not answer";
+            : "may be in use (a service did not answer the check)";
     return List.of(
         "%s %s %s. %s".formatted(kind.kind(), object.at("/metadata/name").asText(), use, outcome));
   }

@@ -105,11 +105,11 @@ public record HookObjects(
       return switch (answer.path(field).path("patchType").asText()) {
         case "JSONPatch" -> Patches.json(object, patch);
         case "JSONMergePatch" -> Patches.merge(object, patch);
-        default -> throw unusable(field + ".patchType: wanted JSONPatch or JSONMergePatch");
+        default -> throw unusable(field + ".patchType: expected JSONPatch or JSONMergePatch");
       };
     } catch (IOException | IllegalArgumentException e) {
       // The parser's message quotes the patch, which may hold keys.
-      throw unusable(field + ".patch: wanted JSON in Base64");
+      throw unusable(field + ".patch: expected JSON in Base64");
     } catch (ApiFailure e) {
       throw unusable(field + ".patch: " + e.getMessage());
     }

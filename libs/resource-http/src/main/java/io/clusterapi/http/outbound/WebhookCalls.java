@@ -84,7 +84,7 @@ public final class WebhookCalls {
   public Future<WholeAnswer> post(
       URI url, Optional<SocketAddress> server, String caBundle, int seconds, byte[] body) {
     if (!"https".equals(url.getScheme())) {
-      return Future.failedFuture("clientConfig.url: wanted https, found " + url.getScheme());
+      return Future.failedFuture("clientConfig.url: expected https, found " + url.getScheme());
     }
     RequestOptions options =
         new RequestOptions()

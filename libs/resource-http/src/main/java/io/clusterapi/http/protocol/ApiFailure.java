@@ -64,7 +64,8 @@ public final class ApiFailure extends RuntimeException {
     return of(
         401,
         "Unauthorized",
-        "the service that owns this kind does not accept its caller; the operator must make %s agree in all services"
+        ("the service that owns this kind could not authenticate the calling service; the operator"
+                + " must ensure that %s matches in all services")
             .formatted(setting));
   }
 
@@ -98,7 +99,8 @@ public final class ApiFailure extends RuntimeException {
                 served.isEmpty()
                     ? UnservedKinds.refusal(path.group(), path.resource())
                         .orElse(
-                            "there is no \"%s\" in %s; \"kubectl api-resources\" lists what there is"
+                            ("there is no \"%s\" in %s; \"kubectl api-resources\" lists the"
+                                    + " available resources")
                                 .formatted(what, path.apiVersion()))
                     : "\"%s\" is served as %s, not as %s"
                         .formatted(what, String.join(" and ", served), path.version())),
@@ -121,7 +123,7 @@ public final class ApiFailure extends RuntimeException {
     return of(
         406,
         "NotAcceptable",
-        "only application/json and application/yaml can be answered, the Accept header wants "
+        "only application/json and application/yaml are supported, but the Accept header requests "
             + accepted);
   }
 

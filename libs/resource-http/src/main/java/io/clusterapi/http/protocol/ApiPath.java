@@ -90,11 +90,11 @@ public record ApiPath(
               ? part
               : URLDecoder.decode(part.replace("+", "%2B"), StandardCharsets.UTF_8);
     } catch (IllegalArgumentException e) {
-      throw ApiFailure.badRequest("the path holds a broken percent escape");
+      throw ApiFailure.badRequest("the path contains an invalid percent escape");
     }
     if (decoded.indexOf('\0') >= 0) {
       // PostgreSQL takes no text with it: looking for such a namespace would be the server's error.
-      throw ApiFailure.badRequest("the path holds a NUL character (%00)");
+      throw ApiFailure.badRequest("the path contains a NUL character (%00)");
     }
     return decoded;
   }

@@ -68,7 +68,7 @@ public final class Bodies {
   private static ObjectNode single(
       byte[] body, BiFunction<byte[], Limits, List<ManifestObject>> reader) {
     if (body.length == 0) {
-      throw ApiFailure.badRequest("the request has no body, wanted one object");
+      throw ApiFailure.badRequest("the request has no body, expected one object");
     }
     List<ManifestObject> objects;
     try {
@@ -78,7 +78,7 @@ public final class Bodies {
     }
     if (objects.size() != 1) {
       throw ApiFailure.badRequest(
-          "wanted one object in the body, found " + objects.size() + "; send them one by one");
+          "expected one object in the body, found " + objects.size() + "; send them one by one");
     }
     return objects.get(0).tree();
   }

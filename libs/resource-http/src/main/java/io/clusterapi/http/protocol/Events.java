@@ -68,7 +68,7 @@ public final class Events {
             OF_EVENT.contains(field)
                 || (field.startsWith(object)
                     && OF_OBJECT.contains(field.substring(object.length()))),
-        "metadata.name, reason, type and " + object + "* are",
+        "supported: metadata.name, reason, type and " + object + "*",
         text);
   }
 

@@ -32,7 +32,7 @@ public final class FieldSelector {
             field.equals("metadata.name")
                 || field.equals("metadata.namespace")
                 || (secret && field.equals("type")),
-        "metadata.name and metadata.namespace are" + (secret ? ", and type" : ""),
+        "supported: metadata.name, metadata.namespace" + (secret ? ", type" : ""),
         text);
   }
 
@@ -81,7 +81,7 @@ public final class FieldSelector {
     int at = part.indexOf('=');
     if (at < 1) {
       throw ApiFailure.badRequest(
-          "fieldSelector: unable to parse \"" + part + "\": wanted field=value or field!=value");
+          "fieldSelector: unable to parse \"" + part + "\": expected field=value or field!=value");
     }
     boolean equal = part.charAt(at - 1) != '!';
     String field = part.substring(0, equal ? at : at - 1).strip();

@@ -228,7 +228,7 @@ final class KubernetesProtobuf {
   static ObjectNode decode(byte[] body) {
     if (body.length < MAGIC.length || !Arrays.equals(MAGIC, Arrays.copyOf(body, MAGIC.length))) {
       throw ApiFailure.badRequest(
-          "the body is not Kubernetes' protobuf: it does not begin with k8s");
+          "the body is not in the Kubernetes protobuf format: it does not begin with k8s");
     }
     try {
       return envelope(CodedInputStream.newInstance(body, 4, body.length - 4));

@@ -147,7 +147,7 @@ public final class LabelSelector {
       return new Requirement(matcher.group(2), operator, Set.of());
     }
     throw unreadable(
-        part, "wanted key, !key, key=value, key!=value, key in (a,b) or key notin (a,b)");
+        part, "expected key, !key, key=value, key!=value, key in (a,b) or key notin (a,b)");
   }
 
   private static Set<String> values(String part, String text) {
@@ -157,7 +157,8 @@ public final class LabelSelector {
       if (!VALUE.matcher(stripped).matches()) {
         throw unreadable(
             part,
-            "\"" + stripped + "\" is no label value (at most 63 letters, digits, '-', '_', '.')");
+            "\"" + stripped +
+                "\" is not a valid label value (at most 63 letters, digits, '-', '_', '.')");
       }
       values.add(stripped);
     }

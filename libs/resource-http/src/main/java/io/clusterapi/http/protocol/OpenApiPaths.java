@@ -249,7 +249,7 @@ final class OpenApiPaths {
     node.putArray("tags").add(ApiPath.parse(path).map(ApiPath::apiVersion).orElse("gateway"));
     node.putObject("responses")
         .putObject("default")
-        .put("description", "A refusal or a failure")
+        .put("description", "The request was rejected or failed")
         .set("content", content(schemas.named("Status"), JSON, YAML));
     return new Operation(node);
   }

@@ -125,7 +125,7 @@ final class OpenApiSchemas {
 
   private ObjectNode describe(Kind kind, String version) {
     if (kind.owner() == Owner.GATEWAY) {
-      return anything("Read from the gateway, never written.");
+      return anything("A read-only object that the gateway serves.");
     }
     if (!version.equals(kind.storageVersion())) {
       return anything(

@@ -25,18 +25,18 @@ public final class Patches {
    */
   public static JsonNode json(JsonNode document, JsonNode patch) {
     if (!patch.isArray()) {
-      throw ApiFailure.badRequest("a JSON patch is an array of operations");
+      throw ApiFailure.badRequest("a JSON patch must be an array of operations");
     }
     if (patch.size() > MOST_OPERATIONS) {
       throw ApiFailure.of(
           413,
           "RequestEntityTooLarge",
-          "a JSON patch has at most %d operations, found %d"
+          "a JSON patch may have at most %d operations, found %d"
               .formatted(MOST_OPERATIONS, patch.size()));
     }
     for (JsonNode operation : patch) {
       if (!operation.path("op").isTextual() || !operation.path("path").isTextual()) {
-        throw ApiFailure.badRequest("each operation of a JSON patch has op and path");
+        throw ApiFailure.badRequest("each operation of a JSON patch must have op and path");
       }
     }
     try {
@@ -47,8 +47,8 @@ public final class Patches {
       // A pointer without its slash, ~2 in it, an index of twelve digits or below 0, a move from
       // nowhere: for each the library has another exception, from IllegalArgument to IllegalState.
       throw ApiFailure.badRequest(
-          "the JSON patch is malformed: each path and from is empty or begins with a slash, has ~0"
-              + " for ~ and ~1 for a slash, and counts array elements from 0",
+          "the JSON patch is malformed: each path and from must be empty or begin with a slash,"
+              + " use ~0 for ~ and ~1 for a slash, and count array elements from 0",
           new Cause("FieldValueInvalid", "not a JSON patch (RFC 6902)", WHOLE));
     }
   }

@@ -27,7 +27,7 @@ public final class Tables {
         case "Object" -> OBJECT;
         default ->
             throw ApiFailure.badRequest(
-                "includeObject: wanted None, Metadata or Object, found " + text);
+                "includeObject: expected None, Metadata or Object, found " + text);
       };
     }
   }

@@ -112,7 +112,7 @@ public record Call(
       case "Ignore" -> FieldValidation.IGNORE;
       default ->
           throw ApiFailure.badRequest(
-              "fieldValidation: wanted Strict, Warn or Ignore, found " + value);
+              "fieldValidation: expected Strict, Warn or Ignore, found " + value);
     };
   }
 
@@ -142,7 +142,9 @@ public record Call(
     try {
       long number = Long.parseLong(value);
       if (number < 0) {
-        throw ApiFailure.badRequest(parameter + ": wanted a number from 0, found " + value);
+        throw ApiFailure.badRequest(parameter +
+            ": expected a non-negative integer, found "
+                + value);
       }
       return number;
     } catch (NumberFormatException e) {

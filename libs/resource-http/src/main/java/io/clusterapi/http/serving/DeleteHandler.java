@@ -186,9 +186,8 @@ final class DeleteHandler {
             .valueStream()
             .anyMatch(one -> one.asText().equals(orphan))) {
       throw ApiFailure.badRequest(
-          ("%s %s: metadata.finalizers has orphan, but this kind cannot leave its dependants"
-                  + " behind. To delete them too, remove the finalizer or set propagationPolicy:"
-                  + " Background")
+          ("%s %s: metadata.finalizers has orphan, but this kind cannot orphan its dependents. To"
+                  + " delete them too, remove the finalizer or set propagationPolicy: Background")
               .formatted(live.kind().kind(), live.name()));
     }
   }
@@ -253,13 +252,14 @@ final class DeleteHandler {
           case "Orphan" -> Propagation.ORPHAN;
           default ->
               throw ApiFailure.badRequest(
-                  "propagationPolicy: wanted Background, Foreground or Orphan, found " + policy);
+                  "propagationPolicy: expected Background, Foreground or Orphan, found " + policy);
         };
     if (propagation == Propagation.ORPHAN && !kind.orphanable()) {
       throw ApiFailure.badRequest(
-          "propagationPolicy: Orphan is not supported for %s: what other services run for it would"
+          ("propagationPolicy: Orphan is not supported for %s: the resources that other services"
+                  + " manage for it would")
                   .formatted(kind.resourceName())
-              + " be left running unmanaged; wanted Background or Foreground");
+              + " be left running unmanaged; use Background or Foreground");
     }
     return propagation;
   }

@@ -77,7 +77,7 @@ final class Failures {
       return ApiFailure.of(
           WriteIds.TAKEN,
           "Conflict",
-          "another try of this write has ended already; submit the manifest again");
+          "another attempt at this write has already finished; submit the manifest again");
     }
     if (cause instanceof Fence.Moving) {
       // Not 503: a client that tried again by itself would create the object that has just left.

@@ -45,7 +45,7 @@ final class LeaderForwarding {
 
   private static final Pattern WATCH = Pattern.compile("(^|&)watch=(?!0|false)");
 
-  private static final String NOBODY = "no process of this service leads; try again shortly";
+  private static final String NOBODY = "this service has no leader; try again shortly";
   private static final String SILENT =
       "the leader of this service does not answer; try again shortly";
 

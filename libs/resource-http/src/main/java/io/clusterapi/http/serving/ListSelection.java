@@ -155,7 +155,7 @@ final class ListSelection {
             false)) {
       return Mapper.json().readTree(tokens);
     } catch (IOException e) {
-      throw new IllegalStateException("the store holds an object that is no JSON", e);
+      throw new IllegalStateException("the store holds an object that is not JSON", e);
     }
   }
 }

@@ -36,7 +36,7 @@ final class Metadata {
       return object.putObject("metadata");
     }
     if (!metadata.isObject()) {
-      throw ApiFailure.badRequest("metadata: wanted an object");
+      throw ApiFailure.badRequest("metadata: expected an object");
     }
     return (ObjectNode) metadata;
   }
@@ -81,7 +81,7 @@ final class Metadata {
     ObjectNode sent = Bodies.object(body, call.contentType());
     if (sent.path("kind").asText("").isEmpty() && !text(sent, "name").equals(call.name())) {
       throw ApiFailure.badRequest(
-          "metadata.name: wanted %s, the name in the path, found \"%s\"; send the whole object"
+          "metadata.name: expected %s, the name in the path, found \"%s\"; send the whole object"
               .formatted(call.name(), text(sent, "name")));
     }
     return sent;

@@ -163,7 +163,8 @@ public final class MoveApi {
     } catch (IOException e) {
       // The parser's message may quote a secret.
       throw ApiFailure.badRequest(
-          "the body is no step of a move: use the clusterctl of this version");
+          "the body is not a valid move request: use the clusterctl version that matches the"
+              + " management plane");
     }
   }
 

@@ -53,7 +53,7 @@ final class ReadHandler {
         ? ApiFailure.of(
             503,
             "ServiceUnavailable",
-            "%s %s may still arrive: the namespace %s takes part in a move"
+            "%s %s may still arrive: the namespace %s is being moved"
                 .formatted(call.kind().kind(), call.name(), call.namespace()))
         : ApiFailure.notFound(call.kind(), call.name());
   }

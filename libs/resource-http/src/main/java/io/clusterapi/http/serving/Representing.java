@@ -48,7 +48,7 @@ final class Representing {
     try {
       return (ObjectNode) Mapper.json().readTree(stored);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the store holds an object that is no JSON", e);
+      throw new IllegalStateException("the store holds an object that is not JSON", e);
     }
   }
 

@@ -70,7 +70,7 @@ final class ScaleHandler {
             live -> {
               JsonNode wanted = change.next(scale(kind, live));
               if (!(wanted instanceof ObjectNode object)) {
-                throw ApiFailure.badRequest("wanted an autoscaling/v1 Scale in the body");
+                throw ApiFailure.badRequest("expected an autoscaling/v1 Scale in the body");
               }
               Metadata.checkPreconditions(
                   kind,
@@ -105,7 +105,7 @@ final class ScaleHandler {
           List.of(
               new Cause(
                   "FieldValueInvalid",
-                  "Invalid value: " + replicas + ": wanted a number from 0",
+                  "Invalid value: " + replicas + ": expected a non-negative integer",
                   "spec.replicas")));
     }
     return replicas.intValue();

@@ -188,7 +188,7 @@ public final class WriteHandler {
       throw ApiFailure.conflict(
           call.kind(),
           call.name(),
-          "metadata.uid names an object that is gone: leave it out to create a new one");
+          "metadata.uid refers to a deleted object: omit it to create a new one");
     }
     ObjectNode object = ownership(call).apply(null, applied, manager, "", false, clock.instant());
     return insert(call, object, note(ApiReason.Applied, call));
@@ -241,7 +241,7 @@ public final class WriteHandler {
           default -> StrategicMergePatch.apply(shown, patch, rules.shape(kind));
         };
     if (!(result instanceof ObjectNode object)) {
-      throw ApiFailure.badRequest("the patch leaves no object");
+      throw ApiFailure.badRequest("the result of the patch is not an object");
     }
     Metadata.matchPath(call, object);
     Metadata.checkPreconditions(

@@ -80,7 +80,7 @@ final class TlsFiles {
       // The same as a wrong signature.
     }
     throw new WrongSetting(
-        "%s: the key in %s is not that of the certificate in %s."
+        "%s: the key in %s does not match the certificate in %s."
             .formatted(InternalTls.KEY, key, certificate));
   }
 
@@ -108,7 +108,7 @@ final class TlsFiles {
       if (!version.equals(loaded.version())) {
         try {
           loaded = load(version);
-          LOG.info("the certificates between the services were renewed");
+          LOG.info("the TLS certificates for connections between services were renewed");
         } catch (WrongSetting e) {
           // Perhaps one of three files is written, and the others are about to be.
           LOG.warnf("the renewed certificates are not used yet: %s", e.getMessage());
@@ -125,7 +125,9 @@ final class TlsFiles {
         ? Optional.of(
             new HealthIndicator.Trouble(
                 InternalTls.CERTIFICATE,
-                "The service still uses its earlier certificate, because the files of capi.internal.tls.* cannot be used; the log says why. Mend them before a restart."))
+                "The service still uses its earlier certificate, because the files of"
+                    + " capi.internal.tls.* cannot be used; the log says why. Fix them before a"
+                    + " restart."))
         : Optional.empty();
   }
 

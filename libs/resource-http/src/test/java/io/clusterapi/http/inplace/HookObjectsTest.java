@@ -46,8 +46,8 @@ JSONPatch | [] | v1 | KubeadmConfig spec.files[0].content
       delimiter = '|',
       textBlock =
 """
-Strategic | {"a": "hunter2"} | patchType: wanted
-JSONPatch | hunter2 | wanted JSON in Base64
+Strategic | {"a": "hunter2"} | patchType: expected
+JSONPatch | hunter2 | expected JSON in Base64
 JSONPatch | [{"op": "test", "path": "/kind", "value": "hunter2"}] | cannot be applied
 """)
   void anUnusablePatchFailsWithoutBeingQuoted(String type, String patch, String problem) {

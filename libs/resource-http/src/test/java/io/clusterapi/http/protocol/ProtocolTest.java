@@ -126,7 +126,7 @@ class ProtocolTest {
   void aPathWithANulCharacterIsRefusedBeforeTheDatabaseHasTo() {
     assertThatThrownBy(() -> ApiPath.parse("/api/v1/namespaces/a%00b/configmaps"))
         .isInstanceOf(ApiFailure.class)
-        .hasMessage("the path holds a NUL character (%00)")
+        .hasMessage("the path contains a NUL character (%00)")
         .satisfies(failure -> assertThat(((ApiFailure) failure).code()).isEqualTo(400));
   }
 

@@ -101,7 +101,7 @@ class InternalTlsTest {
     assertThat(
             refusal(with(good, "capi.internal.tls.key", authority.issue("other").key().toString())))
         .startsWith("capi.internal.tls.key:")
-        .contains("is not that of the certificate");
+        .contains("does not match the certificate");
   }
 
   @Test

@@ -80,7 +80,7 @@ final class ClientTls {
         return (X509ExtendedTrustManager)
             SSLUtils.trustManagers(null, null, insecure, null, null)[0];
       } catch (GeneralSecurityException | IOException e) {
-        throw new IllegalStateException("The JDK's authorities cannot be read", e);
+        throw new IllegalStateException("The JDK's CA certificates cannot be read", e);
       }
     }
 

@@ -106,7 +106,7 @@ final class JsonStream {
       throw refusal(code, JSON.missingNode());
     }
     if (objects.isInsideObject()) {
-      throw new WorkloadException(Problem.OTHER, "the answer ends inside an object");
+      throw new WorkloadException(Problem.OTHER, "the response ends in the middle of an object");
     }
     ended.complete(null);
   }

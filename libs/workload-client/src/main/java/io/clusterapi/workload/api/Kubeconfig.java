@@ -186,7 +186,8 @@ record Kubeconfig(
         .map(NamedContext::getContext)
         .filter(Objects::nonNull)
         .findFirst()
-        .orElseThrow(() -> refusal("current-context names no entry of contexts in the kubeconfig"));
+        .orElseThrow(() -> refusal(
+            "current-context does not match any entry of contexts in the kubeconfig"));
   }
 
   private static Cluster cluster(Config config, String name) {

@@ -46,7 +46,8 @@ final class WorkloadProxy {
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
-                    "%s: write each entry as %s; a login belongs in the cluster's kubeconfig"
+                    ("%s: write each entry as %s; proxy credentials belong in the cluster's"
+                            + " kubeconfig")
                         .formatted(SETTING, FORM)))
         .toString();
   }
@@ -61,14 +62,15 @@ final class WorkloadProxy {
             .orElseThrow(
                 () ->
                     refusal(
-                        "is not of the form " + FORM + "; correct it, and percent-encode a login"));
+                        "is not of the form " + FORM +
+                            "; correct it, and percent-encode any user name and password"));
     if (!allowed.contains(proxy.toString())) {
       throw refusal(
           "names %s, which is not allowed; ask the operator to add it to %s"
               .formatted(proxy, SETTING));
     }
     if (!server.matches("(?i)https://.*")) {
-      throw refusal("would show the credentials to the proxy; use https in cluster.server");
+      throw refusal("would expose the credentials to the proxy; use https in cluster.server");
     }
     if (proxy.socks && server.contains("://[")) {
       throw refusal(
@@ -123,7 +125,7 @@ final class WorkloadProxy {
 
   private static String describeAnswer(String message) {
     if (LOGIN.matcher(message).find()) {
-      return "refuses the login; correct it in the kubeconfig's cluster.proxy-url";
+      return "rejects the credentials; correct them in the kubeconfig's cluster.proxy-url";
     }
     Matcher status = STATUS.matcher(message);
     return (status.find() ? "answered " + status.group(1) : "opened no tunnel")

@@ -254,7 +254,7 @@ public final class Apply {
           client.getKubernetesSerialization().convertValue(object, GenericKubernetesResource.class);
     } catch (RuntimeException e) {
       throw new WorkloadException(
-          Problem.OTHER, describe(object) + ": metadata is not that of a Kubernetes object");
+          Problem.OTHER, describe(object) + ": metadata is not valid Kubernetes object metadata");
     }
     var kindOfObjects = client.genericKubernetesResources(definition);
     if (!namespaced) {

@@ -76,7 +76,7 @@ public record CoreDnsImage(String repository, String tag) {
               + next
               + ", and CoreDNS runs "
               + tag
-              + ": it cannot go back; set that tag or a newer one");
+              + ": downgrades are not supported; set that tag or a newer one");
     }
     return new CoreDnsImage(repository(wanted, target.get()), next);
   }

@@ -28,7 +28,8 @@ final class Corefile {
     List<Directive> servers = file.block(0);
     if (file.next < file.tokens.size()) {
       throw new CorefileException(
-          "line " + file.tokens.get(file.next).line() + " of the Corefile closes no block");
+          "line " + file.tokens.get(file.next).line() +
+              " of the Corefile has an unmatched closing brace");
     }
     return servers;
   }

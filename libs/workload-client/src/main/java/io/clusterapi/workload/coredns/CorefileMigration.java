@@ -43,7 +43,8 @@ public final class CorefileMigration {
     }
     if (from.isBefore(OLDEST) || !to.isBefore(FIRST_UNKNOWN)) {
       throw new CorefileException(
-          "the Corefile cannot be migrated from CoreDNS %s to %s: known are versions from %s to before %s; "
+          ("the Corefile cannot be migrated from CoreDNS %s to %s: migration supports versions from"
+                  + " %s up to, but not including, %s; ")
                   .formatted(from, to, OLDEST, FIRST_UNKNOWN)
               + "upgrade CoreDNS yourself and set the annotation "
               + "controlplane.cluster.x-k8s.io/skip-coredns meanwhile");

@@ -147,7 +147,7 @@ public final class Etcd {
     }
     throw new WorkloadException(
         Problem.OTHER,
-        "no etcd member of %s gives a snapshot (%s)"
+        "no etcd member of %s could provide a snapshot (%s)"
             .formatted(cluster, String.join("; ", failures)));
   }
 

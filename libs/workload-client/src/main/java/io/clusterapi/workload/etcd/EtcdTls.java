@@ -30,7 +30,8 @@ final class EtcdTls {
           .build();
     } catch (IOException | RuntimeException e) {
       throw new WorkloadException(
-          Problem.OTHER, "the certificates for etcd are not readable PEM of an RSA or EC key pair");
+          Problem.OTHER,
+              "the certificates for etcd are not a valid PEM-encoded RSA or EC key pair");
     }
   }
 

@@ -125,7 +125,7 @@ public final class BootstrapTokens {
     } catch (DateTimeException e) {
       throw new WorkloadException(
           Problem.OTHER,
-          "Secret kube-system/" + secretName(id) + ": expiration is no RFC 3339 time");
+          "Secret kube-system/" + secretName(id) + ": expiration is not an RFC 3339 time");
     }
   }
 

@@ -134,7 +134,7 @@ public final class KubeadmConfigMap {
     } catch (JsonProcessingException e) {
       throw unreadable("is not readable YAML");
     }
-    throw unreadable("is missing or no mapping");
+    throw unreadable("is missing or is not a YAML mapping");
   }
 
   private WorkloadException unreadable(String problem) {

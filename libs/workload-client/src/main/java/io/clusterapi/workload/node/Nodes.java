@@ -188,7 +188,8 @@ public final class Nodes {
     if (current != null && !current.isEmpty()) {
       throw new WorkloadException(
           Problem.CONFLICT,
-          "node %s of %s is %s, wanted %s: delete the Node so that its kubelet registers again"
+          ("node %s of %s has providerID %s, expected %s: delete the Node so that its kubelet"
+                  + " registers again")
               .formatted(name, connection.cluster(), current, providerId));
     }
     ObjectNode patch = JsonNodeFactory.instance.objectNode();

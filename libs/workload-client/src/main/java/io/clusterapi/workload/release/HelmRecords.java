@@ -225,7 +225,8 @@ public final class HelmRecords {
     } catch (IOException | IllegalArgumentException quotesValues) {
       throw new WorkloadException(
           Problem.OTHER,
-          "Secret %s/%s holds no Helm release of at most 16 MiB; delete it in the workload cluster"
+          ("Secret %s/%s is not a valid Helm release or exceeds 16 MiB; delete it in the workload"
+                  + " cluster")
               .formatted(namespace, secret.getMetadata().getName()));
     }
   }

@@ -36,7 +36,8 @@ record ReleaseWorkloads(ApiConnection api, String namespace, boolean jobs) {
       return YAML.readTree(document);
     } catch (IOException quotesValues) {
       throw new WorkloadException(
-          Problem.OTHER, "a workload of the release cannot be read; turn spec.options.wait off");
+          Problem.OTHER,
+              "a workload of the release cannot be read; set spec.options.wait to false");
     }
   }
 

@@ -47,7 +47,7 @@ final class MetricsReader implements Consumer<Buffer> {
   ApiUsage usage() {
     if (startedAt == null && finished.isEmpty()) {
       throw new WorkloadException(
-          WorkloadException.Problem.OTHER, "the answer has no metrics of an API server");
+          WorkloadException.Problem.OTHER, "the response contains no API server metrics");
     }
     List<ApiUsage.Api> apis = new ArrayList<>();
     removals.forEach(

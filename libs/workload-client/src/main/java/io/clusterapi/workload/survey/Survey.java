@@ -150,7 +150,7 @@ public final class Survey {
     long left = deadline - System.nanoTime();
     if (left <= 0) {
       throw new WorkloadException(
-          WorkloadException.Problem.UNREACHABLE, "the earlier reads have used up the time");
+          WorkloadException.Problem.UNREACHABLE, "earlier requests used up the time limit");
     }
     return Duration.ofNanos(Math.min(left, ONE_READ.toNanos()));
   }

@@ -60,7 +60,7 @@ class KubeconfigTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "current-context: c1-admin@c1|current-context: other|current-context names no entry",
+        "current-context: c1-admin@c1|current-context: other|current-context does not match",
         "current-context: c1-admin@c1|x: y|current-context is missing",
         "user: c1-admin}|user: nobody}|user is not in users",
         "cluster: c1,|cluster: none,|cluster is not in clusters"

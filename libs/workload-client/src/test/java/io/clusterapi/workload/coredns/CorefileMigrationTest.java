@@ -79,7 +79,7 @@ class CorefileMigrationTest {
   @ParameterizedTest
   @CsvSource({
     "'. {', 'line 1 of the Corefile opens'",
-    "'. {\n}\n}', 'line 3 of the Corefile closes no block'",
+    "'. {\n}\n}', 'line 3 of the Corefile has an unmatched closing brace'",
     "'. {\n a \"b\n}', 'a quote in line 2'",
     "'{\n}', 'begins with a brace'"
   })

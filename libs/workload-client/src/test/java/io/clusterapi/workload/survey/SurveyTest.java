@@ -79,7 +79,7 @@ class SurveyTest {
             new ApiUsage(
                 Optional.of(Instant.ofEpochSecond(1_700_000_000)),
                 List.of(new ApiUsage.Api("batch/v1beta1 cronjobs", 25, 1_500_002, true))));
-    assertThatThrownBy(survey::readUsage).hasMessageContaining("no metrics");
+    assertThatThrownBy(survey::readUsage).hasMessageContaining("no API server metrics");
   }
 
   @Test
