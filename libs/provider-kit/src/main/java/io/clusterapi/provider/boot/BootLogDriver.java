@@ -36,7 +36,8 @@ public abstract class BootLogDriver extends LookedUpDriver {
         .recoverWithItem(
             problem -> {
               LOG.warnf(
-                  "The Node of host %s is overdue, and its boot log cannot be read: %s",
+                  "The Node of instance %s has not joined in time, and the boot log cannot be"
+                      + " read: %s",
                   id, problem.getMessage());
               return Optional.empty();
             })

@@ -64,7 +64,7 @@ final class Answers implements AutoCloseable {
       return () ->
           List.of(
               question.unknown(
-                  "A check asks the cloud at most %d questions".formatted(MAX_READS),
+                  "A check makes at most %d cloud queries".formatted(MAX_READS),
                   "Check fewer groups of machines at a time"));
     }
     @SuppressWarnings("unchecked") // equal keys have answers of one type

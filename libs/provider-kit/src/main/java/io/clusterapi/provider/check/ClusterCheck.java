@@ -69,8 +69,8 @@ public final class ClusterCheck {
       if (!checkCluster(storedSecrets)) {
         findings.add(
             whole.unknown(
-                "The other checks were left out",
-                "Settle the findings above, and run the check again"));
+                "The other checks were skipped",
+                "Resolve the findings above, and run the check again"));
       }
     } catch (RuntimeException e) {
       findings.add(Answers.broken(whole, e));
@@ -203,7 +203,7 @@ public final class ClusterCheck {
                 .failureDomainField()
                 .failed(
                     Subjects.ZONE,
-                    "Wanted one of the cluster's failure domains %s, found %s"
+                    "Expected one of the cluster's failure domains %s, found %s"
                         .formatted(allowed.get(), domain),
                     "Name one of them, or leave the field out"));
       }
@@ -227,7 +227,7 @@ public final class ClusterCheck {
   private static Finding missing(FieldRef reference, String kind, String name) {
     return reference.failed(
         Subjects.MANIFEST,
-        "Wanted %s %s, but the cluster's provider has no such object".formatted(kind, name),
+        "Expected %s %s, but the cluster's provider has no such object".formatted(kind, name),
         "Add the object, or correct the reference");
   }
 
@@ -259,7 +259,7 @@ public final class ClusterCheck {
         .flatMap(ProviderDescriptor::policy)
         .map(
             policy ->
-                "Add the rights of: clusterctl generate policy -f FILE"
+                "Add the permissions listed by: clusterctl generate policy -f FILE"
                     + (policy.features().contains(CheckRules.FEATURE)
                         ? " --features " + CheckRules.FEATURE
                         : ""))

@@ -85,7 +85,9 @@ final class Rehearsal {
         }
       }
     }
-    throw new IllegalStateException("the parts of " + site.object().getKind() + " do not settle");
+    throw new IllegalStateException(
+        "the cloud resources of "
+            + site.object().getKind() + " do not converge");
   }
 
   private boolean isDue(PartSpec spec) {
@@ -142,7 +144,7 @@ final class Rehearsal {
 
   private Finding judge(PartSpec spec, Lookup lookup, Optional<PartOutcome> found) {
     if (found.isEmpty()) {
-      return lookup.question().failed("Wanted %s, found none".formatted(lookup.thing()));
+      return lookup.question().failed("Expected %s, found none".formatted(lookup.thing()));
     }
     if (!found.get().complete()) {
       return lookup.question().failed(rules.problem(found.get()));

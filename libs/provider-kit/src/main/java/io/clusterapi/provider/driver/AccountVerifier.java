@@ -134,7 +134,8 @@ public final class AccountVerifier {
                     new CloudFailure(
                         Category.NOT_YET,
                         "",
-                        "The cloud did not tell whether this account has the cluster's resources. The provider will ask again",
+                        "Could not determine whether this cloud account contains the cluster's"
+                            + " resources. The provider will retry",
                         Optional.empty()),
                     null);
               }
@@ -160,7 +161,10 @@ public final class AccountVerifier {
   }
 
   static String advise(AccountEvidence evidence, AccountIdentity found) {
-    return "%s. Nothing is created or deleted until you correct the credentials or the endpoint. Only if the resources are lost for good, annotate the infrastructure cluster with %s=%s"
+    return
+        ("%s. Nothing is created or deleted until you correct the credentials or the endpoint. Only"
+                + " if the resources are permanently lost, annotate the infrastructure cluster"
+                + " with %s=%s")
         .formatted(describe(evidence, found), ACCEPT, found.code());
   }
 }

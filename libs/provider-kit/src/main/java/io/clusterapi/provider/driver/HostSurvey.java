@@ -54,7 +54,8 @@ public final class HostSurvey {
     require(host, first);
     if (!parts.get(host.key()).id().equalsIgnoreCase(id)) {
       throw new Refused(
-          "%s has the same mark. Remove the copy".formatted(parts.get(host.key()).id()));
+          "%s has the same ownership tag. Remove the duplicate"
+              .formatted(parts.get(host.key()).id()));
     }
     for (PartSpec spec : desired.apply(new Parts(parts)).parts()) {
       if (!spec.adopted()
@@ -73,7 +74,8 @@ public final class HostSurvey {
             .orElseThrow(
                 () ->
                     new Refused(
-                        "the cluster's account lacks its part %s, which the backup's template needs. Use a newer backup"
+                        ("the cluster's account lacks the cloud resource %s, which the backup's"
+                                + " template needs. Use a newer backup")
                             .formatted(spec.key())));
     PartWatchRequest request =
         new PartWatchRequest(

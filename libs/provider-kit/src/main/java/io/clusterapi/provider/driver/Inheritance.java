@@ -21,7 +21,8 @@ public interface Inheritance {
       new Inheritance() {
         @Override
         public List<Named> findNamed(UpstreamObject upstreamObject) {
-          throw refusal("this provider cannot take over what upstream has made");
+          throw refusal(
+              "this provider cannot take over resources that upstream Cluster API created");
         }
 
         @Override

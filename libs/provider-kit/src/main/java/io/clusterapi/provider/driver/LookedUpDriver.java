@@ -19,7 +19,8 @@ public abstract class LookedUpDriver implements PartDriver {
                 new CloudFailure(
                     Category.INVALID,
                     "",
-                    "Parts of kind %s exist already and are never created".formatted(kind()),
+                    "Cloud resources of kind %s must already exist; the provider never creates them"
+                        .formatted(kind()),
                     Optional.empty()),
                 null));
   }

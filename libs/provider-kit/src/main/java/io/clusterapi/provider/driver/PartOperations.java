@@ -78,7 +78,7 @@ public final class PartOperations implements OperationHandler {
           .failure(
               OperationFailure.terminal(
                   "UnknownPartKind",
-                  "This provider has no driver for parts of kind " + request.kind()));
+                  "This provider has no driver for cloud resources of kind " + request.kind()));
     }
     String address = request.owner().uid() + "/" + request.key();
     outcomes.belongs(address, attempt.clusterKey());
@@ -87,13 +87,16 @@ public final class PartOperations implements OperationHandler {
         return Uni.createFrom()
             .failure(
                 OperationFailure.terminal(
-                    "Superseded", "A later operation on part " + request.key() + " has begun"));
+                    "Superseded",
+                        "A later operation on cloud resource "
+                            + request.key() + " has begun"));
       case BUSY:
         return Uni.createFrom()
             .failure(
                 OperationFailure.throttled(
                     "OperationUnderWay",
-                    "An earlier call for part %s has not ended".formatted(request.key()),
+                    "An earlier call for cloud resource %s has not finished"
+                        .formatted(request.key()),
                     NEXT_TRY));
       default:
         break;
@@ -214,7 +217,7 @@ public final class PartOperations implements OperationHandler {
         new CloudFailure(
             Category.NOT_FOUND,
             "",
-            "Wanted to use an existing %s for %s, found none: create it or correct the reference"
+            "Expected an existing %s for %s, found none: create it or correct the reference"
                 .formatted(part.request().kind(), part.key()),
             Optional.empty()),
         null);
@@ -339,7 +342,7 @@ public final class PartOperations implements OperationHandler {
     try {
       return Mapper.json().readValue(json, PartRequest.class);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the request of an operation on a part is unreadable", e);
+      throw new IllegalStateException("the request of a cloud resource operation is unreadable", e);
     }
   }
 }

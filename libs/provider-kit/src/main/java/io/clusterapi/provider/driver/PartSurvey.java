@@ -59,7 +59,7 @@ public final class PartSurvey {
       inheritance.findNamed(upstreamObject).forEach(named -> add(named.spec(), named.found()));
       Optional<String> refusal = upstreamObject.refusal().apply(new Parts(parts));
       if (refusal.isPresent()) {
-        return Survey.refusal("is refused: " + refusal.get());
+        return Survey.refusal("is rejected: " + refusal.get());
       }
       DesiredParts desired = walk();
       if (problems.isEmpty()) {
@@ -119,7 +119,8 @@ public final class PartSurvey {
           spec.adopted()
               ? "uses %s, which the cloud does not show.\nCheck the target's credentials."
                   .formatted(spec.key())
-              : "would create %s: the cloud shows none of cluster %s that is as declared.\nLet upstream repair the cluster."
+              : ("would create %s: cluster %s has no such cloud resource that matches the"
+                      + " spec.\nLet upstream repair the cluster.")
                   .formatted(spec.key(), upstreamObject.owner().cluster()));
     }
   }
@@ -129,7 +130,7 @@ public final class PartSurvey {
         .filter(spec -> parts.containsKey(spec.key()))
         .forEach(spec -> add(spec, resources.get(spec.key())));
     if (!desired.complete()) {
-      problems.add("has parts that are not ready.\nLet upstream finish them.");
+      problems.add("has cloud resources that are not ready.\nLet upstream finish them.");
       return;
     }
     desired.parts().stream()

@@ -43,7 +43,7 @@ public record PartTry(ClusterKey clusterKey, PartRequest request, String token, 
       return Mapper.json().readValue(request.parameters(), type);
     } catch (JsonProcessingException e) {
       throw new IllegalStateException(
-          "parameters of part " + key() + " do not fit " + type.getSimpleName(), e);
+          "parameters of cloud resource " + key() + " do not fit " + type.getSimpleName(), e);
     }
   }
 
@@ -76,7 +76,8 @@ public record PartTry(ClusterKey clusterKey, PartRequest request, String token, 
     PartRequest.Input input = request.inputs().get(partKey);
     if (input == null || input.id() == null) {
       throw new IllegalStateException(
-          "part " + key() + " was started without the part " + partKey + " it depends on");
+          "cloud resource "
+              + key() + " was started without the resource " + partKey + " it depends on");
     }
     return input.id();
   }

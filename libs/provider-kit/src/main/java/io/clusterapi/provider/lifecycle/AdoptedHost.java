@@ -100,7 +100,7 @@ public final class AdoptedHost<M extends HasMetadata, C extends HasMetadata> {
         .filter(stored -> !stored.getMetadata().getUid().equals(object.getMetadata().getUid()))
         .isPresent()) {
       throw new Refused(
-          "%s %s stands for another host. Remove one of the two"
+          "%s %s belongs to another instance. Remove one of the two"
               .formatted(object.getKind(), host.name()));
     }
     Optional<String> refusal =
@@ -133,7 +133,7 @@ public final class AdoptedHost<M extends HasMetadata, C extends HasMetadata> {
     String ofNode = host.node().providerId();
     if (!own.isEmpty() && !ofNode.isEmpty() && !own.equalsIgnoreCase(ofNode)) {
       throw new Refused(
-          "its providerID is %s, but Node %s has another. Remove the host and the Node"
+          "its providerID is %s, but Node %s has a different one. Remove the instance and the Node"
               .formatted(own, host.node().name()));
     }
     String zone =

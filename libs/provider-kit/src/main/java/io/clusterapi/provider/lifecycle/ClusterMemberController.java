@@ -95,7 +95,7 @@ public abstract class ClusterMemberController<O extends HasMetadata, C> implemen
       scope.because(
           Note.of(
               LifecycleReason.AdoptedByCluster,
-              "It names Cluster %s",
+              "It refers to Cluster %s",
               cluster.getMeta().getName()));
     }
   }
@@ -118,7 +118,7 @@ public abstract class ClusterMemberController<O extends HasMetadata, C> implemen
       Marks.addFinalizer(object, finalizer());
       scope.because(
           Note.of(
-              LifecycleReason.FinalizerAdded, "The provider takes charge of its cloud resources"));
+              LifecycleReason.FinalizerAdded, "The provider now manages its cloud resources"));
     }
     PartGraph graph = graph(scope, cluster);
     PartPlan plan =
@@ -182,7 +182,7 @@ public abstract class ClusterMemberController<O extends HasMetadata, C> implemen
   private static Obstacle missing(ClusterSnapshot snapshot, boolean failure) {
     return new Obstacle(
         InfraMachineController.WAITING_FOR_CLUSTER_INFRASTRUCTURE,
-        "Waiting for Cluster %s and the object that names its account and region"
+        "Waiting for Cluster %s and the object that specifies its account and region"
             .formatted(snapshot.cluster()),
         failure);
   }

@@ -51,7 +51,7 @@ public final class DeprovisionMachineHandler<M extends HasMetadata>
             machine.get(),
             Note.of(
                 LifecycleReason.MachineReleased,
-                "Machine %s releases its host: %s",
+                "Machine %s releases its instance: %s",
                 command.getName(),
                 command.getAct().getMessage())));
   }

@@ -192,7 +192,7 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
       Marks.addFinalizer(object, finalizer());
       plan.because(
           Note.of(
-              LifecycleReason.FinalizerAdded, "The provider takes charge of its cloud resources"));
+              LifecycleReason.FinalizerAdded, "The provider now manages its cloud resources"));
     }
     // The lookups begin afterwards, so that they never delay the cluster.
     TemplateCapacities.Plan capacities =

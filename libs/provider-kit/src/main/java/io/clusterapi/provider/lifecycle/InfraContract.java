@@ -148,7 +148,7 @@ public final class InfraContract {
     Class<?> style = conditions.get(0).getClass();
     stored.ifPresent(conditions::remove);
     if (refused) {
-      var stall = Stalled.of(INVALID, "The cloud refuses the host as it is declared");
+      var stall = Stalled.of(INVALID, "The cloud rejects the instance's configuration");
       stall.setLastTransitionTime(now.truncatedTo(ChronoUnit.SECONDS).toString());
       conditions.add(stored.orElseGet(() -> Mapper.value(Mapper.valueToTree(stall), style)));
     }

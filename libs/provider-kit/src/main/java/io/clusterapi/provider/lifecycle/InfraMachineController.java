@@ -254,7 +254,10 @@ public abstract class InfraMachineController<
         reportWaiting(
             object,
             HOST_NOT_TAKEN_OVER,
-            "spec.providerID names the host %s, of which this management plane has no record, so it makes no second one: restore a backup of clusterctl move, take the cluster over with clusterctl move --from-upstream, or delete the Machine"
+            ("spec.providerID refers to instance %s, which this management plane has no record of,"
+                    + " and it will not create a duplicate: restore a backup taken with clusterctl"
+                    + " move, take the cluster over with clusterctl move --from-upstream, or"
+                    + " delete the Machine")
                 .formatted(InfraContract.providerId(object)),
             snapshot);
         return plan.build();
@@ -300,7 +303,7 @@ public abstract class InfraMachineController<
       Marks.addFinalizer(object, finalizer());
       plan.because(
           Note.of(
-              LifecycleReason.FinalizerAdded, "The provider takes charge of its cloud resources"));
+              LifecycleReason.FinalizerAdded, "The provider now manages its cloud resources"));
     }
     HostContext<C> context = context(cluster, request, snapshot);
     if (!claim(object, context, remembered, snapshot, plan)) {
@@ -323,7 +326,7 @@ public abstract class InfraMachineController<
       plan.because(
           Note.of(
               LifecycleReason.MachineProvisioned,
-              "The host of Machine %s is ready",
+              "The instance of Machine %s is ready",
               request.machine()));
     }
     return plan.build();
@@ -344,8 +347,8 @@ public abstract class InfraMachineController<
       reportWaiting(
           object,
           WAITING_FOR_CLUSTER_INFRASTRUCTURE,
-          "The infrastructure cluster, which names the account and region of this "
-              + "host, does not exist: create it again so that the host can be deleted",
+          "The infrastructure cluster, which specifies the account and region of this instance,"
+              + " does not exist: create it again so that the instance can be deleted",
           snapshot);
       return plan.build();
     }
@@ -389,7 +392,7 @@ public abstract class InfraMachineController<
       reportWaiting(
           object,
           WAITING_FOR_TEMPLATE,
-          "Wanted to clone template %s, found none of that name: apply it".formatted(name),
+          "Cannot clone template %s, because it does not exist: apply it".formatted(name),
           snapshot);
       return false;
     }

@@ -259,7 +259,7 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
       Marks.addFinalizer(object, finalizer());
       scope.because(
           Note.of(
-              LifecycleReason.FinalizerAdded, "The provider takes charge of its cloud resources"));
+              LifecycleReason.FinalizerAdded, "The provider now manages its cloud resources"));
     }
     PartGraph graph = graph(scope, cluster.get());
     P marked = scope.memory().asMarked(permitted(scope));
@@ -307,7 +307,8 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
           Optional.of(
               new Obstacle(
                   InfraMachineController.WAITING_FOR_CLUSTER_INFRASTRUCTURE,
-                  "The infrastructure cluster, which names the account and region of this pool, does not exist: create it again so that the pool can be deleted",
+                  "The infrastructure cluster, which specifies the account and region of this"
+                      + " pool, does not exist: create it again so that the pool can be deleted",
                   true)));
       return;
     }

@@ -50,7 +50,7 @@ public final class ProvisionMachineHandler<M extends HasMetadata, T extends HasM
     Note because =
         Note.of(
             LifecycleReason.MachineRequested,
-            "Machine %s asks for a host: %s",
+            "Machine %s requests an instance: %s",
             command.getOwner().getName(),
             command.getAct().getMessage());
     Optional<M> existing = snapshot.sharedNamed(cloning.machineType(), command.getName());

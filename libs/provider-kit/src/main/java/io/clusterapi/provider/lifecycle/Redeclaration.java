@@ -115,7 +115,9 @@ record Redeclaration(Parts parts, Optional<String> refusal) {
   private static Redeclaration withoutRemains(HasMetadata object, String finalizer) {
     return Marks.hasFinalizer(object, finalizer) && !startsAnew(object)
         ? refuse(
-            "metadata.finalizers has %s, so this object comes from a backup, but this management plane has no record of its resources and makes no second ones. Restore a backup of clusterctl move instead; or %s"
+            ("metadata.finalizers has %s, so this object comes from a backup, but this management"
+                    + " plane has no record of its resources and will not create duplicates."
+                    + " Restore a backup taken with clusterctl move instead; or %s")
                 .formatted(finalizer, OR_ANEW))
         : begin(Parts.NONE);
   }

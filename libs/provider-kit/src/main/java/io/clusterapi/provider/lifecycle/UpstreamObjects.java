@@ -48,7 +48,7 @@ public final class UpstreamObjects {
 
   /** A survey calls the cloud before it asks for other refusals. */
   private static void refuse(String denial) {
-    throw new Unfit("is refused: " + denial);
+    throw new Unfit("is rejected: " + denial);
   }
 
   private static <C extends HasMetadata> UpstreamObject ofCluster(
@@ -97,11 +97,12 @@ public final class UpstreamObjects {
     C cluster =
         snapshot.all(controller.clusterType()).stream()
             .findFirst()
-            .orElseThrow(() -> new Unfit("has no infrastructure cluster that names its account."));
+            .orElseThrow(() -> new Unfit(
+                "has no infrastructure cluster that specifies its account."));
     Optional<Parts> clusterParts = snapshot.memory(cluster, Parts.class);
     if (clusterParts.isEmpty() && !Marks.managedElsewhere(cluster)) {
       throw new Unfit(
-          "needs the parts of %s %s."
+          "needs the cloud resources of %s %s."
               .formatted(cluster.getKind(), cluster.getMetadata().getName()));
     }
     controller.denial(cluster, Parts.NONE, snapshot).ifPresent(UpstreamObjects::refuse);

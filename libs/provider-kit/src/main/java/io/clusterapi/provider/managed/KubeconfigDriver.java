@@ -75,7 +75,7 @@ public abstract class KubeconfigDriver extends SecretDriver {
     try {
       return YAML.writeValueAsString(config);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a tree is always written", e);
+      throw new IllegalStateException("cannot serialize a JSON tree", e);
     }
   }
 }

@@ -77,7 +77,7 @@ public final class ManagedPublishing {
         .map(
             updating ->
                 Condition.newBuilder(updating)
-                    .setMessage(kind.service().name() + " updates the control plane")
+                    .setMessage(kind.service().name() + " is updating the control plane")
                     .build())
         .ifPresent(conditions::add);
     return ControlPlaneObserved.newBuilder()

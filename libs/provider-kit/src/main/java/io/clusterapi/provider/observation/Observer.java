@@ -297,7 +297,8 @@ public final class Observer implements WatchRequestListener {
           new FailedCall(
               "Observing each " + group.key.kind(),
               call.code(),
-              shared ? "The message may name other namespaces' resources" : call.message(),
+              shared ?
+                  "Hidden: the message may name resources of other namespaces" : call.message(),
               call.receipt());
       clusters.forEach(cluster -> failedCalls.accept(cluster, shown));
     }

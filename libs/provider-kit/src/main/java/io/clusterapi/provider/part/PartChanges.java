@@ -275,7 +275,7 @@ final class PartChanges {
     try {
       return Mapper.json().readValue(json, type);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("an operation on a part is unreadable", e);
+      throw new IllegalStateException("a cloud resource operation is unreadable", e);
     }
   }
 

@@ -251,7 +251,7 @@ public final class PartGraph {
         Verb.ENSURE,
         next,
         inputs(allInputs(spec)),
-        Note.of(PartReason.PartChanged, "creating %s as it is declared now", spec.key()));
+        Note.of(PartReason.PartChanged, "creating %s with the updated spec", spec.key()));
   }
 
   private void update(PartSpec spec, PartState part) {
@@ -269,7 +269,7 @@ public final class PartGraph {
         Verb.UPDATE,
         next,
         inputs(allInputs(spec)),
-        Note.of(why, "updating %s %s to what is declared", spec.key(), part.id()));
+        Note.of(why, "updating %s %s to match the spec", spec.key(), part.id()));
   }
 
   private boolean differs(PartSpec spec, PartState part) {
@@ -485,7 +485,7 @@ public final class PartGraph {
     try {
       return Mapper.json().writeValueAsString(request);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a request for a part could not be written", e);
+      throw new IllegalStateException("cannot serialize a cloud resource request", e);
     }
   }
 }

@@ -182,7 +182,7 @@ public record Parts(
       JsonNode tree = Mapper.json().readTree(parameters);
       return Stream.of(fields).map(field -> tree.path(field).asText("")).toList();
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the parameters of a part are unreadable", e);
+      throw new IllegalStateException("the parameters of a cloud resource are unreadable", e);
     }
   }
 }

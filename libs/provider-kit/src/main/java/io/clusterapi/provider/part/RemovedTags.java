@@ -45,7 +45,7 @@ final class RemovedTags {
       tree.path("tags").fieldNames().forEachRemaining(keys::add);
       keys.addAll(DocumentPaths.of(tree.findPath("body")));
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the parameters of a part are unreadable", e);
+      throw new IllegalStateException("the parameters of a cloud resource are unreadable", e);
     }
     return keys;
   }

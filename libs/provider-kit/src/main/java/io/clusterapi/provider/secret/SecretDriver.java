@@ -94,7 +94,7 @@ public abstract class SecretDriver implements PartDriver {
                                         if (!written) {
                                           throw OperationFailure.transientProblem(
                                               "Conflict",
-                                              "Secret " + name + " has changed meanwhile",
+                                              "Secret " + name + " was modified concurrently",
                                               null);
                                         }
                                         return PartOutcome.ready(name, contents.attributes());

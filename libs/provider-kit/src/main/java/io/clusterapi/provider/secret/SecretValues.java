@@ -94,7 +94,7 @@ public final class SecretValues {
     }
     throw OperationFailure.throttled(
             missing,
-            "Wanted the %s%s of Secret %s/%s, found %s"
+            "Expected the %s%s of Secret %s/%s, found %s"
                 .formatted(
                     what,
                     wanted.isEmpty() ? "" : " under " + keys(wanted.stream()),

@@ -170,7 +170,7 @@ final class PartComparison {
   private static Optional<String> findChange(
       PartWatchRequest part, Sighting seen, Set<String> incidental) {
     if (seen.drifted() && !part.attributes().containsKey(PartState.AS_FOUND)) {
-      return Optional.of("is not as declared");
+      return Optional.of("does not match the spec");
     }
     if (part.phase() != PartPhase.PENDING
         && (part.phase() == PartPhase.READY) != (seen.presence() == Presence.READY)) {

@@ -206,7 +206,7 @@ public abstract class ProviderContract {
     named.withObjectProperty("spec").put("providerID", "cloud:///made-by-another");
     run.snapshot().put(Mapper.fromTree(named, machine.getClass()));
 
-    run.until("it says why", () -> run.complaints().toString().contains("makes no second one"));
+    run.until("it says why", () -> run.complaints().toString().contains("not create a duplicate"));
 
     assertThat(run.machineParts("w-0")).isEmpty();
     assertThat(run.surroundings().judge().hosts()).isZero();

@@ -19,7 +19,7 @@ class PartComparisonTest {
     assertThat(judge(PartPhase.READY, Sighting.broken("i", "Stopped", "")))
         .endsWith("was ready and is broken");
     assertThat(judge(PartPhase.READY, Sighting.drift("i", Map.of(), "")))
-        .endsWith("is not as declared");
+        .endsWith("does not match the spec");
     assertThat(judge(PartPhase.READY, null)).startsWith("unchecked");
   }
 

@@ -88,7 +88,8 @@ public final class Complaints {
     String said = OF_OPERATIONS.matcher(failure.message()).replaceAll("");
     return failure.category() == Category.UNAUTHORIZED && !SecretValues.isOutage(thrown.getCause())
         ? question.unknown(
-            "Not checked, because the credentials may not ask. " + capitalize(said), rightsRemedy)
+            "Not checked, because the credentials lack permission. "
+                + capitalize(said), rightsRemedy)
         : question.unknown("Not checked. " + capitalize(said), AGAIN);
   }
 

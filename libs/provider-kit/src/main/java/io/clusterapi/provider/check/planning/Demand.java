@@ -28,7 +28,7 @@ public record Demand(FieldRef field, long amount) {
             Subjects.QUOTA, "The quota of %s has room for %d more".formatted(quota, needed))
         : largest.failed(
             Subjects.QUOTA,
-            "The cluster needs %d more, but the quota of %s leaves %d"
+            "The cluster needs %d more, but the quota of %s has only %d left"
                 .formatted(needed, quota, Math.max(0, left)),
             remedy);
   }

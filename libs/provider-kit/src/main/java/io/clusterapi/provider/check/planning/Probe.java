@@ -45,7 +45,7 @@ public record Probe<A>(
         present ->
             present
                 ? question.passed("Found %s in %s".formatted(thing, place))
-                : question.failed("Wanted %s in %s, found none".formatted(thing, place)));
+                : question.failed("Expected %s in %s, found none".formatted(thing, place)));
   }
 
   /** The same probe, which also hands its answer to a listener. */

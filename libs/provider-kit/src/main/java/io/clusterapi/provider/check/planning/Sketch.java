@@ -34,7 +34,9 @@ public record Sketch(Site site, List<PartSpec> wanted, Parts parts, Set<String> 
     try {
       return Mapper.json().readValue(spec.parameters(), type);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("part " + spec.key() + " is no " + type.getSimpleName(), e);
+      throw new IllegalStateException("cloud resource " + spec.key() +
+          " is not a "
+              + type.getSimpleName(), e);
     }
   }
 }
