@@ -54,7 +54,7 @@ class DockerPoolTest extends PoolContract<DockerFixture> {
     pool.untilRunning(2);
 
     mount(pool, "/etc");
-    pool.untilSaid("the host's path /etc is not allowed");
+    pool.untilSaid("the host path /etc is not allowed");
     assertThat(pool.outdated()).isEmpty();
     pool.release(pool.ids().get(0));
     assertThat(pool.started()).isEqualTo(2);

@@ -126,7 +126,7 @@ class MachinesOnSimulatorTest extends OnSimulator<DockerFixture> {
     DevCluster cluster = DockerFixture.cluster();
     cluster.getSpec().backend.docker.loadBalancer = new DevClusterSpec.LoadBalancer();
     cluster.getSpec().backend.docker.loadBalancer.imageTag = "faulty";
-    untilSaid(run(cluster, DockerFixture.template()), "exits at its start", "haproxy:faulty");
+    untilSaid(run(cluster, DockerFixture.template()), "exits on startup", "haproxy:faulty");
   }
 
   @Test
@@ -135,7 +135,7 @@ class MachinesOnSimulatorTest extends OnSimulator<DockerFixture> {
     cluster.getSpec().backend.docker.loadBalancer = new DevClusterSpec.LoadBalancer();
     cluster.getSpec().backend.docker.loadBalancer.imageTag = "faulty";
     ProviderRun run = run(cluster, DockerFixture.template());
-    untilSaid(run, "exits at its start");
+    untilSaid(run, "exits on startup");
 
     DevCluster next = Mapper.copy((DevCluster) run.clusterObject(), DevCluster.class);
     next.getSpec().backend.docker.loadBalancer = null;

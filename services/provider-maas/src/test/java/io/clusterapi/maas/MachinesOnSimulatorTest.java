@@ -139,7 +139,7 @@ class MachinesOnSimulatorTest extends MaasOnSimulator {
     rest("POST", "machines/?op=allocate", "system_id=" + id, "agent_name=" + uid);
     rest("POST", "machines/" + id + "/?op=set_owner_data", "capi-owner-uid=" + uid);
     run.until(
-        "the provider deploys it again",
+        "the provider will deploy it again",
         () -> rest("GET", "machines/" + id + "/").contains("\"status_name\":\"Deployed\""));
     assertThat(run.machines()).containsExactly("w-0");
   }

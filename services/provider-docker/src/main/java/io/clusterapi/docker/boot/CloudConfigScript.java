@@ -38,13 +38,13 @@ final class CloudConfigScript {
 
   private static JsonNode parse(String cloudConfig) {
     if (!cloudConfig.startsWith("#cloud-config")) {
-      throw new UnusableBootstrapData("has another format than cloud-config");
+      throw new UnusableBootstrapData("is not in cloud-config format");
     }
     try {
       return Manifests.value(cloudConfig, Limits.DEFAULT);
     } catch (ManifestInvalid e) {
       // Its message may quote the data.
-      throw new UnusableBootstrapData("is no valid YAML in line " + e.line());
+      throw new UnusableBootstrapData("is not valid YAML at line " + e.line());
     }
   }
 

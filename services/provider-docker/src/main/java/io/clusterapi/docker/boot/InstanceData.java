@@ -38,7 +38,7 @@ record InstanceData(String hostname, String instance) {
         at = variable.end();
       } else {
         throw new UnusableBootstrapData(
-            "has Jinja other than the host name and the instance ID in line "
+            "uses Jinja for something other than the host name and the instance ID in line "
                 + data.substring(0, opening.end()).lines().count());
       }
     }

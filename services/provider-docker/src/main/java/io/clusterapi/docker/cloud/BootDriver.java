@@ -104,8 +104,9 @@ final class BootDriver implements PartDriver {
     if (IgnitionData.version(data).isPresent()) {
       throw OperationFailure.terminal(
           BootFailure.REASON,
-          "The bootstrap data has the format ignition, and a container has no Ignition: set format to"
-              + " cloud-config in the KubeadmControlPlane or KubeadmConfigTemplate, and replace the Machine");
+          "The bootstrap data has the format ignition, which containers do not support: set format"
+              + " to cloud-config in the KubeadmControlPlane or KubeadmConfigTemplate, and"
+              + " replace the Machine");
     }
   }
 

@@ -35,8 +35,8 @@ final class Images {
     if (container.version().isEmpty() && settings.nodeImage().contains(VERSION)) {
       throw EngineFailures.of(
           Category.INVALID,
-          "The Machine has no spec.version, which chooses the image: replace it by a Machine with a version, or set"
-              + " spec.backend.docker.customImage in a new template");
+          "The Machine has no spec.version, which selects the image: replace it with a Machine"
+              + " with a version, or set spec.backend.docker.customImage in a new template");
     }
     // A tag cannot contain the plus sign of a version's build.
     return settings.nodeImage().replace(VERSION, container.version().replace('+', '_'));
@@ -83,7 +83,7 @@ final class Images {
     }
     pull.thenRun(() -> pulls.remove(image, pull));
     return OperationFailure.throttled(
-        "PullingImage", "The container engine pulls image " + image, PULLING);
+        "PullingImage", "The container engine is pulling image " + image, PULLING);
   }
 
   // Without a tag, the engine would pull every tag of the repository.

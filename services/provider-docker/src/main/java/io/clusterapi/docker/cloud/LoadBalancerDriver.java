@@ -186,7 +186,8 @@ final class LoadBalancerDriver extends ContainerDriver {
             "HAProxy has not loaded its configuration: read the log of container " + name)
         : OperationFailure.transientProblem(
             "LoadBalancerExited",
-            "Container %s exits at its start: read its log, and check that image %s has HAProxy 2.2 or newer"
+            ("Container %s exits on startup: read its log, and check that image %s has HAProxy 2.2"
+                    + " or newer")
                 .formatted(name, container.at("/Config/Image").asText()),
             null);
   }
@@ -195,6 +196,7 @@ final class LoadBalancerDriver extends ContainerDriver {
   protected Sighting judge(String id, JsonNode container) {
     return container.path("State").asText().equals("running")
         ? Sighting.of(id, Presence.READY, Map.of())
-        : Sighting.drift(id, Map.of(), "The load balancer has stopped; the provider starts it");
+        : Sighting.drift(id, Map.of(),
+            "The load balancer has stopped; the provider is restarting it");
   }
 }

@@ -57,7 +57,8 @@ final class PublishedPorts {
               if (choice + 1 == CHOICES) {
                 throw EngineFailures.of(
                     Category.NOT_YET,
-                    "The load balancer needs port %d of %s, and another program has it: end that program"
+                    ("The load balancer needs port %d of %s, but another program is using it: stop"
+                            + " that program")
                         .formatted(port, machine));
               }
               return findFree(machine, network, choice + 1);

@@ -52,7 +52,8 @@ final class VolumeDriver implements PartDriver {
               if (!Labels.isOwned(volume, attempt)) {
                 throw EngineFailures.of(
                     Category.ALREADY_EXISTS,
-                    "Volume %s belongs to somebody else: remove it, or delete this machine"
+                    ("Volume %s exists but does not belong to this machine: remove it, or delete"
+                            + " this machine")
                         .formatted(name));
               }
               return name;

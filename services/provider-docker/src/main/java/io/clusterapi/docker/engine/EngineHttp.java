@@ -140,7 +140,7 @@ final class EngineHttp implements AutoCloseable {
     protected void channelRead0(ChannelHandlerContext context, HttpObject piece)
         throws IOException {
       if (piece.decoderResult().isFailure()) {
-        throw new IOException("the answer is incomplete or no HTTP");
+        throw new IOException("the answer is incomplete or not HTTP");
       }
       if (piece instanceof HttpResponse response) {
         status = response.status().code();

@@ -153,7 +153,7 @@ public final class DevClusterController extends InfraClusterController<DevCluste
       // This message changes the object, by which a waiting machine learns that it may boot.
       List<String> servers = MachineParts.servers(balancer.get());
       String leadsTo = servers.isEmpty() ? "no machine yet" : String.join(", ", servers);
-      set(object, snapshot, true, "Available", "The load balancer leads to " + leadsTo);
+      set(object, snapshot, true, "Available", "The load balancer forwards to " + leadsTo);
     } else {
       set(
           object,

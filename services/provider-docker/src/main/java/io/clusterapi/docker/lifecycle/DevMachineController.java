@@ -73,8 +73,9 @@ public final class DevMachineController
     return findForbidden(MachineParts.mounts(object), allowedMounts)
         .map(
             path ->
-                ("spec.backend.docker.extraMounts: the host's path %s is not allowed: remove it in a"
-                        + " new template, or ask the operator to add it to capi.docker.allowed-mounts")
+                ("spec.backend.docker.extraMounts: the host path %s is not allowed: remove it in a"
+                        + " new template, or ask the operator to add it to"
+                        + " capi.docker.allowed-mounts")
                     .formatted(path));
   }
 
@@ -119,7 +120,8 @@ public final class DevMachineController
         .orElseGet(
             () ->
                 Conditions.of(
-                    DevConditions.CONTAINER, false, "NotProvisioned", "Waiting for the engine"));
+                    DevConditions.CONTAINER, false, "NotProvisioned",
+                        "Waiting for the container engine"));
   }
 
   private static Condition bootstrap(Parts parts) {

@@ -75,7 +75,8 @@ public final class DevPoolController extends InfraPoolController<DevMachinePool,
     return DevMachineController.findForbidden(PoolParts.mounts(pool), allowedMounts)
         .map(
             path ->
-                "spec.backend.docker.extraMounts: the host's path %s is not allowed: remove it, or ask the operator to add it to capi.docker.allowed-mounts"
+                ("spec.backend.docker.extraMounts: the host path %s is not allowed: remove it, or"
+                        + " ask the operator to add it to capi.docker.allowed-mounts")
                     .formatted(path));
   }
 

@@ -95,6 +95,6 @@ class CloudConfigScriptTest {
   @Test
   void ignitionIsRefused() {
     assertThatThrownBy(() -> CloudConfigScript.of("{\"ignition\":{}}"))
-        .hasMessageContaining("another format than cloud-config");
+        .hasMessageContaining("not in cloud-config format");
   }
 }

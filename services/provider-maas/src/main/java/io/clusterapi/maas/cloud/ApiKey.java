@@ -29,7 +29,7 @@ final class ApiKey {
       throw MaasFailures.exception(
           Category.UNAUTHORIZED,
           "",
-          "capi.maas.api-key is not a key of MAAS: wanted three parts separated by colons,"
+          "capi.maas.api-key is not a MAAS API key: expected three parts separated by colons,"
               + " consumer:token:secret");
     }
     return new ApiKey(parts[0], parts[1], parts[2]);

@@ -74,7 +74,7 @@ final class DnsAddresses {
     }
     return maas.put(
             account,
-            "Pointing the name " + name.path("fqdn").asText() + " to " + addresses,
+            "Pointing the DNS name " + name.path("fqdn").asText() + " to " + addresses,
             "dnsresources/" + name.path("id").asText() + "/",
             Form.of("ip_addresses", String.join(" ", addresses)).with("address_ttl", TTL_SECONDS))
         // A machine may have been released since it was read.
@@ -96,7 +96,7 @@ final class DnsAddresses {
   }
 
   private Uni<Boolean> isOnlyIn(Account account, JsonNode name, String ip) {
-    return maas.get(account, "Listing the names", "dnsresources/", Form.NONE)
+    return maas.get(account, "Listing DNS names", "dnsresources/", Form.NONE)
         .map(
             all ->
                 all.valueStream()

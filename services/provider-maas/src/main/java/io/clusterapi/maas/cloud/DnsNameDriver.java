@@ -60,7 +60,9 @@ final class DnsNameDriver extends DescribedDriver {
   public Uni<Optional<String>> find(PartTry attempt) {
     String fqdn = attempt.parameters(Params.DnsName.class).fqdn();
     return maas.get(
-            attempt.account(), "Listing the name " + fqdn, "dnsresources/", Form.of("fqdn", fqdn))
+            attempt.account(),
+                "Listing the DNS name "
+                    + fqdn, "dnsresources/", Form.of("fqdn", fqdn))
         .onFailure(DnsNameDriver::hasNoDomain)
         .recoverWithUni(
             failure ->
@@ -80,8 +82,8 @@ final class DnsNameDriver extends DescribedDriver {
                 throw MaasFailures.exception(
                     Category.ALREADY_EXISTS,
                     "",
-                    ("The name %s exists in MAAS and does not belong to %s %s/%s: delete it "
-                            + "there, or set spec.controlPlaneEndpoint of a new cluster")
+                    ("The DNS name %s exists in MAAS and does not belong to %s %s/%s: delete it"
+                            + " there, or set spec.controlPlaneEndpoint of a new cluster")
                         .formatted(
                             fqdn,
                             attempt.owner().kind(),
@@ -117,7 +119,7 @@ final class DnsNameDriver extends DescribedDriver {
     String fqdn = attempt.parameters(Params.DnsName.class).fqdn();
     return maas.post(
             attempt.account(),
-            "Creating the name " + fqdn,
+            "Creating the DNS name " + fqdn,
             "dnsresourcerecords/",
             mark(fqdn, attempt))
         .flatMap(made -> find(attempt))
@@ -128,7 +130,8 @@ final class DnsNameDriver extends DescribedDriver {
                         MaasFailures.exception(
                             Category.UNKNOWN_OUTCOME,
                             "",
-                            "The name " + fqdn + " was created, but MAAS does not list it yet")));
+                            "The DNS name "
+                                + fqdn + " was created, but MAAS does not list it yet")));
   }
 
   @Override
@@ -147,7 +150,7 @@ final class DnsNameDriver extends DescribedDriver {
             () ->
                 maas.delete(
                     attempt.account(),
-                    "Deleting the name of " + attempt.owner().name(),
+                    "Deleting the DNS name of " + attempt.owner().name(),
                     "dnsresources/" + id + "/"))
         .map(done -> PartOutcome.gone());
   }
@@ -155,7 +158,7 @@ final class DnsNameDriver extends DescribedDriver {
   private Uni<JsonNode> requireOurs(PartTry attempt, String id) {
     return maas.get(
             attempt.account(),
-            "Reading the name of " + attempt.owner().name(),
+            "Reading the DNS name of " + attempt.owner().name(),
             "dnsresources/" + id + "/",
             Form.NONE)
         .invoke(
@@ -164,7 +167,8 @@ final class DnsNameDriver extends DescribedDriver {
                 throw MaasFailures.exception(
                     Category.NOT_FOUND,
                     "",
-                    "The name %s no longer has the TXT record %s: add it again in MAAS, or delete the name"
+                    ("The DNS name %s no longer has the TXT record %s: add it again in MAAS, or"
+                            + " delete the name")
                         .formatted(found.path("fqdn").asText(), MARK + attempt.owner().mark()));
               }
             });
@@ -172,7 +176,7 @@ final class DnsNameDriver extends DescribedDriver {
 
   @Override
   protected Uni<Map<String, Sighting>> describe(Account account, List<String> ids) {
-    return maas.get(account, "Listing the names", "dnsresources/", Form.NONE)
+    return maas.get(account, "Listing DNS names", "dnsresources/", Form.NONE)
         .map(
             answer -> {
               Map<String, Sighting> found = new HashMap<>();
@@ -202,14 +206,16 @@ final class DnsNameDriver extends DescribedDriver {
         : Sighting.drift(
             part.id(),
             attributes,
-            "The name's addresses are %s, wanted %s".formatted(found, wanted));
+            "The DNS name points to %s, expected %s".formatted(found, wanted));
   }
 
   private static Params.DnsName wanted(PartWatchRequest part) {
     try {
       return Mapper.json().readValue(part.parameters(), Params.DnsName.class);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("parameters of part " + part.key() + " are unreadable", e);
+      throw new IllegalStateException(
+          "parameters of cloud resource "
+              + part.key() + " are unreadable", e);
     }
   }
 

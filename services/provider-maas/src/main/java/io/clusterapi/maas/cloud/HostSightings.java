@@ -54,7 +54,9 @@ final class HostSightings {
   }
 
   private static String aborted(String id) {
-    return "MAAS failed to deploy machine %s: its log in MAAS says why; the provider deploys it again"
+    return
+        ("MAAS failed to deploy machine %s: see its log in MAAS for the cause; the provider will"
+                + " deploy it again")
         .formatted(id);
   }
 
@@ -65,7 +67,7 @@ final class HostSightings {
                 "Machine %s is powered off, and %s: delete the Machine to have it replaced"
                     .formatted(host.id(), why))
         .map(message -> failed(host, attributes, message))
-        .orElseGet(() -> Sighting.drift(host.id(), attributes, "The machine is switched off"));
+        .orElseGet(() -> Sighting.drift(host.id(), attributes, "The machine is powered off"));
   }
 
   private static Sighting failed(HostView host, Map<String, String> attributes, String message) {

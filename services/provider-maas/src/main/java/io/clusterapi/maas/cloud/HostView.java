@@ -71,7 +71,7 @@ record HostView(JsonNode json) {
   Optional<String> findPowerOnObstacle() {
     // MAAS' power_on replaces the user data, and the old bootstrap token has expired anyway.
     if (json.path("ephemeral_deploy").asBoolean()) {
-      return Optional.of("it has lost its system because of spec.deployInMemory");
+      return Optional.of("it has lost its operating system because of spec.deployInMemory");
     }
     // Its disk still configures those addresses, which another machine may have by now.
     return json.path("distro_series").asText("").isEmpty() && addresses().isEmpty()

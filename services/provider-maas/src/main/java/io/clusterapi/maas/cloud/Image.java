@@ -33,7 +33,8 @@ record Image(String system, String series) {
     if (all.contains(this)) {
       return namesake.map(
           other ->
-              "The provider requests an image by its series alone, so MAAS may deploy %s in place of %s: remove one of them, or upload the image under a name of its own"
+              ("The provider requests an image by its series alone, so MAAS may deploy %s in place"
+                      + " of %s: remove one of them, or upload the image under a unique name")
                   .formatted(other, this));
     }
     return namesake

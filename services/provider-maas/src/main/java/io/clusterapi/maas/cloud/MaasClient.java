@@ -151,7 +151,7 @@ public final class MaasClient implements AutoCloseable {
                 key,
                 key.endsWith("endpoint")
                     ? "its address, such as http://maas.example.org:5240/MAAS"
-                    : "a key of its user, consumer:token:secret"));
+                    : "a MAAS API key, consumer:token:secret"));
   }
 
   private static JsonNode read(String action, WholeAnswer answer) {
@@ -167,7 +167,7 @@ public final class MaasClient implements AutoCloseable {
     } catch (IOException e) {
       // The parser quotes its input, which may contain user data.
       throw MaasFailures.exception(
-          Category.UNKNOWN_OUTCOME, "", action + ": the answer of MAAS is not JSON");
+          Category.UNKNOWN_OUTCOME, "", action + ": the response from MAAS is not JSON");
     }
   }
 

@@ -66,7 +66,7 @@ final class MaasFailures {
     return failure instanceof CloudException cloud
             && cloud.failure().code().equals("HTTP 401")
             && WRONG_KEY.matcher(cloud.getMessage()).find()
-        ? Optional.of("HTTP 401: it does not know this key")
+        ? Optional.of("HTTP 401: unknown API key")
         : Optional.empty();
   }
 
@@ -115,7 +115,7 @@ final class MaasFailures {
       return "the provider's clock is more than five minutes behind that of MAAS: correct the clocks";
     }
     if (status == 403 && body.isBlank()) {
-      return "MAAS forbids it. The machine may be locked, or belong to another user";
+      return "MAAS denied the request. The machine may be locked, or belong to another user";
     }
     return findUnknownName(body)
         .map(unknown -> unknown + ". Correct the name, or create it in MAAS")

@@ -67,7 +67,7 @@ public final class MaasInheritance implements Inheritance {
         await(
                 maas.get(
                     upstreamObject.account(),
-                    "Listing the name " + fqdn,
+                    "Listing the DNS name " + fqdn,
                     "dnsresources/",
                     Form.of("fqdn", fqdn)))
             .path(0);
@@ -121,14 +121,16 @@ public final class MaasInheritance implements Inheritance {
   private Uni<Void> claimName(PartTry attempt, String id) {
     String fqdn = attempt.parameters(Params.DnsName.class).fqdn();
     return maas.get(
-            attempt.account(), "Reading the name " + fqdn, "dnsresources/" + id + "/", Form.NONE)
+            attempt.account(),
+                "Reading the DNS name "
+                    + fqdn, "dnsresources/" + id + "/", Form.NONE)
         .flatMap(
             found ->
                 DnsNameDriver.owners(found).contains(attempt.owner().mark())
                     ? Uni.createFrom().voidItem()
                     : maas.post(
                             attempt.account(),
-                            "Marking the name " + fqdn,
+                            "Adding the ownership record to the DNS name " + fqdn,
                             "dnsresourcerecords/",
                             DnsNameDriver.mark(fqdn, attempt))
                         .replaceWithVoid());

@@ -83,7 +83,7 @@ public record MaasReader(MaasClient maas) implements CloudReader {
   }
 
   private Uni<List<String>> findNames(Account account, String cluster) {
-    return maas.get(account, "Listing the names", "dnsresources/", Form.NONE)
+    return maas.get(account, "Listing DNS names", "dnsresources/", Form.NONE)
         .map(
             all ->
                 all.valueStream()

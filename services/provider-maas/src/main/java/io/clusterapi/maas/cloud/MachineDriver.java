@@ -120,7 +120,8 @@ final class MachineDriver extends DescribedDriver {
     return MaasFailures.exception(
         Category.NOT_FOUND,
         "",
-        "Machine %s was released, but not by this provider, or it has another user".formatted(id));
+        "Machine %s was released, but not by this provider, or it belongs to another MAAS user"
+            .formatted(id));
   }
 
   /** A retry skips the steps whose result the machine already shows. */
@@ -194,7 +195,7 @@ final class MachineDriver extends DescribedDriver {
             ? machines.operate(
                 attempt.account(),
                 found,
-                "Switching machine %s on".formatted(found.id()),
+                "Powering on machine %s".formatted(found.id()),
                 "power_on",
                 Form.of("comment", "The machine is deployed but was switched off"))
             : Uni.createFrom().item(found);

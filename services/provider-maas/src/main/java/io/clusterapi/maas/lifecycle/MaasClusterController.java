@@ -100,7 +100,7 @@ public final class MaasClusterController extends InfraClusterController<MaasClus
       conditions.isFalse(
           MaasConditions.LOAD_BALANCER,
           waits ? "WaitForDNSName" : "LoadBalancerFailed",
-          waits ? "Waiting for MAAS to create the API server's name" : problem(plan));
+          waits ? "Waiting for MAAS to create the API server's DNS name" : problem(plan));
     }
     boolean answers =
         snapshot
@@ -148,8 +148,8 @@ public final class MaasClusterController extends InfraClusterController<MaasClus
             .map(part -> part.attribute("addresses"))
             .orElse("");
     return addresses.isEmpty()
-        ? "The API server's name points to no machine yet"
-        : "The API server's name points to " + addresses.replace(",", ", ");
+        ? "The API server's DNS name points to no machine yet"
+        : "The API server's DNS name points to " + addresses.replace(",", ", ");
   }
 
   private static String problem(PartPlan plan) {

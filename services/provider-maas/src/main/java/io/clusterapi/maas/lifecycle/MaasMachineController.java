@@ -104,7 +104,8 @@ public final class MaasMachineController
         .filter(zone -> !zone.isEmpty() && !wanted.isEmpty() && !zone.equals(wanted))
         .map(
             zone ->
-                "spec.failureDomain is %s, but Machine %s names %s, which comes first. Leave the field out in a new template, or give the Machines that zone"
+                ("spec.failureDomain is %s, but Machine %s specifies %s, which overrides it. Omit"
+                        + " the field in a new template, or assign the Machines to that zone")
                     .formatted(zone, request.machine(), wanted));
   }
 
@@ -178,7 +179,7 @@ public final class MaasMachineController
       conditions.isFalse(
           MaasConditions.DEPLOYED,
           "MachinePoweredOff",
-          "Machine %s is switched off; the provider asks MAAS to switch it on"
+          "Machine %s is powered off; the provider is asking MAAS to power it on"
               .formatted(host.id()));
     } else if (host.ready()) {
       conditions.isTrue(MaasConditions.DEPLOYED);
@@ -190,7 +191,8 @@ public final class MaasMachineController
               ? host.message()
               : host.id() == null
                   ? "Waiting for MAAS to allocate a machine"
-                  : "MAAS says of machine %s: %s".formatted(host.id(), host.attribute("state")));
+                  : "State of machine %s in MAAS: %s"
+                      .formatted(host.id(), host.attribute("state")));
     }
   }
 
@@ -215,7 +217,7 @@ public final class MaasMachineController
       conditions.isFalse(
           MaasConditions.DNS_ATTACHED,
           "DNSAttachPending",
-          "The API server's name does not point to this machine yet");
+          "The API server's DNS name does not point to this machine yet");
     }
   }
 

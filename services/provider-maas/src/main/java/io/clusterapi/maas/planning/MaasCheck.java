@@ -134,7 +134,7 @@ public final class MaasCheck implements CheckRules {
   private static Finding judgeImage(Question question, Site site, String image, FoundImage found) {
     if (found.architectures().isEmpty()) {
       return question.failed(
-          "Wanted the image %s in MAAS, found %s"
+          "Expected the image %s in MAAS, found %s"
                   .formatted(image, found.exists() ? "an incomplete upload" : "none")
               + (found.alternatives().isEmpty()
                   ? ""
@@ -171,7 +171,7 @@ public final class MaasCheck implements CheckRules {
     if (fitting.size() >= needed) {
       return question.passed("Found " + wanted);
     }
-    String found = "Wanted %s, found %d".formatted(wanted, fitting.size());
+    String found = "Expected %s, found %d".formatted(wanted, fitting.size());
     Optional<String> unknownName = stock.ready().get(Filter.of(host)).unknownName();
     if (unknownName.isPresent()) {
       return question

@@ -31,7 +31,9 @@ public final class Params {
       try {
         return Mapper.json().readValue(part.parameters(), DnsName.class);
       } catch (JsonProcessingException e) {
-        throw new IllegalStateException("parameters of part " + part.key() + " are unreadable", e);
+        throw new IllegalStateException(
+            "parameters of cloud resource "
+                + part.key() + " are unreadable", e);
       }
     }
   }

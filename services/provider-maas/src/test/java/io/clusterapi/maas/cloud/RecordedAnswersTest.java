@@ -45,7 +45,7 @@ class RecordedAnswersTest {
   /** Words of each recorded failure, as the client reports it. */
   private static final Map<String, Category> FAILURES =
       Map.of(
-          "does not know this key", Category.CREDENTIALS_REFUSED,
+          "unknown API key", Category.CREDENTIALS_REFUSED,
           "correct the clocks|reserved for admin users|may be locked", Category.UNAUTHORIZED,
           "matches the given query|Unknown API endpoint", Category.NOT_FOUND,
           "(nope'?|'latetag')\\. Correct the name|commission one|enlarge the subnet",

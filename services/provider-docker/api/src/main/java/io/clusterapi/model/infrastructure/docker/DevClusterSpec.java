@@ -14,7 +14,7 @@ public class DevClusterSpec {
   @JsonPropertyDescription("Address of the API server; set by the provider when absent.")
   public APIEndpoint controlPlaneEndpoint;
 
-  @JsonPropertyDescription("What runs the cluster.")
+  @JsonPropertyDescription("Backend that runs the cluster.")
   @Required
   public Backend backend;
 
@@ -22,26 +22,26 @@ public class DevClusterSpec {
     @JsonPropertyDescription("The cluster runs in containers of Docker or Podman.")
     public Docker docker;
 
-    @JsonPropertyDescription("The cluster is imitated in memory; not supported.")
+    @JsonPropertyDescription("The cluster is simulated in memory; not supported.")
     public InMemory inMemory;
   }
 
   public static class Docker {
     @JsonPropertyDescription(
-        "Names over which Machines are spread. All containers run on one engine.")
+        "Failure domains across which Machines are spread. All containers run on one engine.")
     @Size(min = 1, max = 100)
     @ListMap("name")
     public List<FailureDomain> failureDomains;
 
-    @JsonPropertyDescription("The load balancer before the API servers.")
+    @JsonPropertyDescription("The load balancer in front of the API servers.")
     public LoadBalancer loadBalancer;
   }
 
   public static class LoadBalancer {
-    @JsonPropertyDescription("Repository that has the image haproxy; kindest when absent.")
+    @JsonPropertyDescription("Repository of the haproxy image. Defaults to kindest.")
     public String imageRepository;
 
-    @JsonPropertyDescription("Tag of the image haproxy.")
+    @JsonPropertyDescription("Tag of the haproxy image.")
     public String imageTag;
 
     @JsonPropertyDescription("ConfigMap with a template of HAProxy's configuration; not supported.")

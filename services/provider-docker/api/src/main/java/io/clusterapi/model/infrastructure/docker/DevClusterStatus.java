@@ -13,7 +13,7 @@ public class DevClusterStatus {
   @ListMap("type")
   public List<Condition> conditions;
 
-  @JsonPropertyDescription("Steps of the first provisioning; once true, they stay true.")
+  @JsonPropertyDescription("Progress of the initial provisioning. Once true, a field stays true.")
   public Initialization initialization;
 
   @JsonPropertyDescription("Failure domains, as the spec declares them.")

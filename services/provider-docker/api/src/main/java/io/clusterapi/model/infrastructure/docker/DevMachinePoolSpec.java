@@ -14,7 +14,7 @@ public class DevMachinePoolSpec {
   @Size(max = 10000)
   public List<String> providerIDList;
 
-  @JsonPropertyDescription("What runs the instances. A change replaces them.")
+  @JsonPropertyDescription("Backend that runs the instances. A change replaces them.")
   public Backend backend;
 
   public static class Backend {
@@ -31,7 +31,7 @@ public class DevMachinePoolSpec {
     public List<String> preLoadImages;
 
     @JsonPropertyDescription(
-        "Paths of the engine's host to mount. The operator has to allow each path.")
+        "Paths to mount from the container engine's host. The operator has to allow each path.")
     @Size(max = 100)
     public List<DevMachineSpec.Mount> extraMounts;
   }

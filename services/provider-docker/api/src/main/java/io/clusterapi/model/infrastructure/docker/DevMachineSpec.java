@@ -12,7 +12,7 @@ public class DevMachineSpec {
   @Size(min = 1, max = 512)
   public String providerID;
 
-  @JsonPropertyDescription("What runs the machine.")
+  @JsonPropertyDescription("Backend that runs the machine.")
   @Required
   public Backend backend;
 
@@ -20,7 +20,7 @@ public class DevMachineSpec {
     @JsonPropertyDescription("The machine is a container of Docker or Podman.")
     public Docker docker;
 
-    @JsonPropertyDescription("The machine is imitated in memory; not supported.")
+    @JsonPropertyDescription("The machine is simulated in memory; not supported.")
     public InMemory inMemory;
   }
 
@@ -33,11 +33,11 @@ public class DevMachineSpec {
     public List<String> preLoadImages;
 
     @JsonPropertyDescription(
-        "Paths of the engine's host to mount. The operator has to allow each path.")
+        "Paths to mount from the container engine's host. The operator has to allow each path.")
     @Size(max = 100)
     public List<Mount> extraMounts;
 
-    @JsonPropertyDescription("Longest time for the bootstrap, such as 5m; not supported.")
+    @JsonPropertyDescription("Timeout for the bootstrap, such as 5m; not supported.")
     @Format("duration")
     public String bootstrapTimeout;
   }
@@ -46,39 +46,39 @@ public class DevMachineSpec {
     @JsonPropertyDescription("Path in the container.")
     public String containerPath;
 
-    @JsonPropertyDescription("Path on the engine's host.")
+    @JsonPropertyDescription("Path on the container engine's host.")
     public String hostPath;
 
-    @JsonPropertyDescription("Whether the container may only read it.")
+    @JsonPropertyDescription("Whether the mount is read-only.")
     public Boolean readOnly;
   }
 
   public static class InMemory {
-    @JsonPropertyDescription("The imitated virtual machine.")
+    @JsonPropertyDescription("The simulated virtual machine.")
     public Imitation vm;
 
-    @JsonPropertyDescription("The imitated Node.")
+    @JsonPropertyDescription("The simulated Node.")
     public Imitation node;
 
-    @JsonPropertyDescription("The imitated API server.")
+    @JsonPropertyDescription("The simulated API server.")
     public Imitation apiServer;
 
-    @JsonPropertyDescription("The imitated etcd member.")
+    @JsonPropertyDescription("The simulated etcd member.")
     public Imitation etcd;
   }
 
   public static class Imitation {
-    @JsonPropertyDescription("How long it takes to start.")
+    @JsonPropertyDescription("Simulated startup time of the component.")
     public Provisioning provisioning;
   }
 
   public static class Provisioning {
-    @JsonPropertyDescription("Time until it has started, such as 30s.")
+    @JsonPropertyDescription("Duration of the startup, such as 30s.")
     @Required
     @Format("duration")
     public String startupDuration;
 
-    @JsonPropertyDescription("Share of that time that is added at random, such as 0.2.")
+    @JsonPropertyDescription("Fraction of startupDuration that is added at random, such as 0.2.")
     public String startupJitter;
   }
 }

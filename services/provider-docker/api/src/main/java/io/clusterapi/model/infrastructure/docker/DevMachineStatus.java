@@ -13,7 +13,7 @@ public class DevMachineStatus {
   @ListMap("type")
   public List<Condition> conditions;
 
-  @JsonPropertyDescription("Steps of the first provisioning; once true, they stay true.")
+  @JsonPropertyDescription("Progress of the initial provisioning. Once true, a field stays true.")
   public Initialization initialization;
 
   @JsonPropertyDescription("Addresses of the container.")

@@ -9,7 +9,7 @@ import java.util.List;
 
 /** Endpoint and zones of a workload cluster on MAAS. */
 public class MaasClusterSpec {
-  @JsonPropertyDescription("Domain of MAAS for the API server's name.")
+  @JsonPropertyDescription("MAAS domain for the API server's DNS name.")
   @Required
   @Size(min = 1)
   public String dnsDomain;
@@ -17,7 +17,7 @@ public class MaasClusterSpec {
   @JsonPropertyDescription("Address of the API server; set by the provider when absent.")
   public ControlPlaneEndpoint controlPlaneEndpoint;
 
-  @JsonPropertyDescription("Availability zones of MAAS for control plane Machines.")
+  @JsonPropertyDescription("MAAS availability zones for control plane Machines.")
   public List<String> failureDomains;
 
   @JsonPropertyDescription("Virtual machine hosts on control plane machines.")

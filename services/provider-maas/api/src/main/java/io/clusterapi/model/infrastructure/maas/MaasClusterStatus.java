@@ -15,7 +15,7 @@ public class MaasClusterStatus {
   @Default("false")
   public Boolean ready;
 
-  @JsonPropertyDescription("Steps of the first provisioning; once true, they stay true.")
+  @JsonPropertyDescription("Progress of the initial provisioning. Once true, a field stays true.")
   public Initialization initialization;
 
   @JsonPropertyDescription("Network resources that exist.")
@@ -34,7 +34,7 @@ public class MaasClusterStatus {
   }
 
   public static class Network {
-    @JsonPropertyDescription("Name of the API server in the DNS of MAAS.")
+    @JsonPropertyDescription("DNS name of the API server in MAAS.")
     public String dnsName;
   }
 }

@@ -14,13 +14,13 @@ public class MaasMachineSpec {
       "Identifier of the machine, maas:///zone/system-id; set by the provider.")
   public String providerID;
 
-  @JsonPropertyDescription("MAAS' identifier of the machine; set by the provider.")
+  @JsonPropertyDescription("MAAS system ID of the machine; set by the provider.")
   public String systemID;
 
   @JsonPropertyDescription("Virtual machine host of the machine.")
   public String parent;
 
-  @JsonPropertyDescription("Availability zone of MAAS for the machine.")
+  @JsonPropertyDescription("MAAS availability zone for the machine.")
   public String failureDomain;
 
   @JsonPropertyDescription("Resource pool for the machine; any when absent.")

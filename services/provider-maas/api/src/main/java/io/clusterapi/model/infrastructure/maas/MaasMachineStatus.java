@@ -15,19 +15,19 @@ public class MaasMachineStatus {
   @Default("false")
   public Boolean ready;
 
-  @JsonPropertyDescription("Steps of the first provisioning; once true, they stay true.")
+  @JsonPropertyDescription("Progress of the initial provisioning. Once true, a field stays true.")
   public Initialization initialization;
 
   @JsonPropertyDescription("State of the machine in MAAS.")
   public String machineState;
 
-  @JsonPropertyDescription("Whether the machine is switched on.")
+  @JsonPropertyDescription("Whether the machine is powered on.")
   public Boolean machinePowered;
 
   @JsonPropertyDescription("Host name of the machine in MAAS.")
   public String hostname;
 
-  @JsonPropertyDescription("Whether the API server's name points to this machine.")
+  @JsonPropertyDescription("Whether the API server's DNS name points to this machine.")
   public Boolean dnsAttached;
 
   @JsonPropertyDescription("Addresses of the machine.")

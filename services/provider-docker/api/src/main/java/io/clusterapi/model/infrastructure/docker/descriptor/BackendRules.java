@@ -14,7 +14,7 @@ final class BackendRules {
   static void requireOneBackend(JsonNode object, String spec, Problems problems) {
     JsonNode backend = Trees.at(object, spec + ".backend");
     if (!backend.has("docker") && !backend.has("inMemory")) {
-      problems.required(spec + ".backend.docker", "set it, if only to {}");
+      problems.required(spec + ".backend.docker", "set it; {} is sufficient");
     }
   }
 
@@ -23,7 +23,8 @@ final class BackendRules {
     String image = Trees.text(object, path);
     if (!image.isEmpty() && (!IMAGE.matcher(image).matches() || image.contains(".."))) {
       problems.invalid(
-          path, image, "must be an image's name or a part of it, such as kindest/node:v1.34.3");
+          path, image,
+              "must be a valid image reference or a part of one, such as kindest/node:v1.34.3");
     }
   }
 }

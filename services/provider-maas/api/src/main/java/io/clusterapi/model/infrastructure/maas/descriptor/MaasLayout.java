@@ -35,7 +35,8 @@ final class MaasLayout implements UpstreamLayout {
       if (cluster.at("/status/network/dnsName").asText().isEmpty()) {
         objects.refuse(
             cluster,
-            "has a spec.controlPlaneEndpoint of your own, %s.\nUpstream would point that name to the machines, so this cluster cannot go there."
+            ("has a custom spec.controlPlaneEndpoint, %s.\nUpstream would point that name to the"
+                    + " machines, so this cluster cannot be moved there.")
                 .formatted(cluster.at("/spec/controlPlaneEndpoint/host").asText()));
       }
     }
@@ -45,6 +46,7 @@ final class MaasLayout implements UpstreamLayout {
             template ->
                 objects.refuse(
                     template,
-                    "has a kind that upstream lacks.\nA MAAS cluster of a class cannot go there."));
+                    "has a kind that upstream lacks.\nA MAAS cluster that uses a ClusterClass"
+                        + " cannot be moved there."));
   }
 }

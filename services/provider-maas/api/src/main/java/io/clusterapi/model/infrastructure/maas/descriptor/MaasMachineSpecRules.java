@@ -25,7 +25,7 @@ final class MaasMachineSpecRules {
         problems.invalid(
             path + ".tags[" + i + "]",
             tag,
-            "MAAS takes letters, digits, hyphens and underscores in a tag");
+            "MAAS allows only letters, digits, hyphens and underscores in a tag");
       }
     }
   }
