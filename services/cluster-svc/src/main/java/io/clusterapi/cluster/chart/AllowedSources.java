@@ -32,7 +32,8 @@ public final class AllowedSources {
     if (!entry.strip().matches("(https?|oci)://[\\w\\[][\\w.:~+/\\[\\]-]*")) {
       throw new IllegalArgumentException(
           setting
-              + ": write each address as https://HOST/PATH or oci://HOST/PATH, without a login or a wildcard");
+              + ": write each address as https://HOST/PATH or oci://HOST/PATH, without"
+              + " credentials or wildcards");
     }
     return trim(entry.strip());
   }
@@ -51,7 +52,7 @@ public final class AllowedSources {
         .noneMatch(prefix -> isBelow(repository, prefix))) {
       throw ChartFailure.of(
           AddonReason.RepositoryNotAllowed,
-          "spec.repoURL names %s, which is not allowed; ask the operator to add it to %s"
+          "spec.repoURL names %s, which is not allowed; ask an administrator to add it to %s"
               .formatted(repository, ALLOWED));
     }
     return mirror(trim(repository));

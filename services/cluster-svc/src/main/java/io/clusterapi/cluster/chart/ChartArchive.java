@@ -45,7 +45,8 @@ final class ChartArchive {
       return new ChartArchive().repack(archive, 0);
     } catch (IOException | IllegalArgumentException e) {
       throw ChartFailure.refused(
-          "the chart is no readable archive, or its values.schema.json is no JSON; ask its publisher");
+          "the chart is not a readable archive, or its values.schema.json is not valid"
+              + " JSON; contact its publisher");
     }
   }
 
@@ -117,7 +118,7 @@ final class ChartArchive {
         || (name + "/").contains("/../")
         || name.endsWith("/.")) {
       throw ChartFailure.refused(
-          "the chart has a path with a backslash or a dot segment; ask its publisher");
+          "the chart has a path with a backslash or a dot segment; contact its publisher");
     }
     if (name.endsWith("/values.schema.json")) {
       checkSchema(content);
@@ -133,7 +134,8 @@ final class ChartArchive {
         if ((REFERENCES.contains(field) && !parser.getText().startsWith("#"))
             || (field.equals("$schema") && !DRAFT.matcher(parser.getText()).matches())) {
           throw ChartFailure.refused(
-              "a values.schema.json of the chart has a %s to another document, in line %d; publish the chart with a complete schema"
+              ("a values.schema.json of the chart has a %s to another document, in line %d;"
+                  + " publish the chart with a self-contained schema")
                   .formatted(field, parser.currentLocation().getLineNr()));
         }
       }

@@ -69,7 +69,8 @@ public final class ChartInputs {
   String quote(String complaint, ChartValues values) {
     return spec.valuesFrom == null || spec.valuesFrom.isEmpty()
         ? values.redact(complaint)
-        : "its message may quote a Secret; see helm history in the cluster, or run helm template with these values";
+        : "the error is hidden because it may quote a Secret; run helm history in the"
+            + " cluster, or run helm template with these values";
   }
 
   boolean isOnce() {

@@ -29,7 +29,7 @@ final class ChartValues {
   void add(String origin, String text) {
     files.add(text);
     if (files.stream().mapToInt(String::length).sum() > MOST_CHARACTERS) {
-      throw invalid(origin + " brings the values above 1 MiB; shorten them");
+      throw invalid(origin + " makes the values larger than 1 MiB; shorten them");
     }
     try (JsonParser parser = YAML.createParser(text)) {
       JsonToken first = parser.nextToken();
@@ -37,7 +37,7 @@ final class ChartValues {
           && first != JsonToken.START_OBJECT
           && first != JsonToken.VALUE_NULL
           && !parser.getText().isEmpty()) {
-        throw invalid(origin + " is no YAML map; write the values as keys with values");
+        throw invalid(origin + " is not a YAML map; write the values as key: value pairs");
       }
       for (JsonToken token = first; token != null; token = parser.nextToken()) {
         if (token == JsonToken.VALUE_STRING || token.isNumeric()) {
@@ -49,7 +49,7 @@ final class ChartValues {
           quotesValues instanceof JsonProcessingException known && known.getLocation() != null
               ? " near line " + known.getLocation().getLineNr()
               : "";
-      throw invalid(origin + " is no valid YAML" + line + "; correct it");
+      throw invalid(origin + " is not valid YAML" + line + "; correct it");
     }
   }
 

@@ -110,7 +110,7 @@ final class Downloads {
   private static Answer requireOk(Answer answer, URI url) {
     if (answer.status() != 200) {
       throw ChartFailure.unavailable(
-          "%s answered %d; check %s"
+          "%s returned HTTP %d; check %s"
               .formatted(
                   describe(url),
                   answer.status(),
@@ -182,10 +182,10 @@ final class Downloads {
                   + "; check spec.repoURL and spec.tlsConfig");
     } catch (TimeoutException e) {
       throw ChartFailure.unavailable(
-          "%s has not answered within %d s".formatted(describe(url), SECONDS));
+          "%s did not respond within %d s".formatted(describe(url), SECONDS));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw ChartFailure.unavailable("the service stops");
+      throw ChartFailure.unavailable("cluster-svc is stopping");
     } finally {
       client.close();
     }
@@ -216,7 +216,8 @@ final class Downloads {
     } catch (UnknownHostException e) {
       if (!proxied) {
         throw ChartFailure.unavailable(
-            "%s leads to the unknown host %s; ask the operator for an entry in capi.addons.mirrors"
+            ("%s leads to the unknown host %s; ask an administrator to add a mirror to"
+                + " capi.addons.mirrors")
                 .formatted(source, url.getHost()));
       }
     }
@@ -239,7 +240,8 @@ final class Downloads {
   private OperationFailure notAllowed(URI url) {
     return ChartFailure.of(
         AddonReason.RepositoryNotAllowed,
-        "%s leads to %s, which is no public HTTPS server; ask the operator to add it to capi.addons.allowed-repositories"
+        ("%s leads to %s, which is not a public HTTPS server; ask an administrator to add"
+            + " it to capi.addons.allowed-repositories")
             .formatted(source, describe(url)));
   }
 
@@ -258,7 +260,7 @@ final class Downloads {
                 response.pause();
                 done.tryFail(
                     ChartFailure.refused(
-                        "%s has more than %d MiB; use a smaller chart or repository"
+                        "%s is larger than %d MiB; use a smaller chart or repository"
                             .formatted(describe(url), mostMebibytes)));
               } else {
                 body.appendBuffer(chunk);

@@ -60,15 +60,15 @@ public record HelmProcess(HelmFolders folders, int mebibytes, Duration processor
             : Optional.of(
                 Files.exists(failure)
                     ? Files.readString(failure)
-                    : "its process ended with code " + code);
+                    : "the Helm process exited with code " + code);
       } finally {
         HelmMain.delete(folder);
       }
     } catch (IOException e) {
-      return Optional.of("cluster-svc cannot run its process" + PlainWords.inBrackets(e));
+      return Optional.of("cluster-svc cannot run the Helm process" + PlainWords.inBrackets(e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return Optional.of("cluster-svc stops");
+      return Optional.of("cluster-svc is stopping");
     }
   }
 
@@ -123,7 +123,7 @@ public record HelmProcess(HelmFolders folders, int mebibytes, Duration processor
           AddonReason.HelmInstallOrUpgradeFailed,
           "this build of cluster-svc lacks "
               + resource
-              + "; build it on this kind of machine, and for Linux on Arm with -Phelm-arm64");
+              + "; build it on this OS and architecture (for Linux on Arm, with -Phelm-arm64)");
     }
     return found;
   }
@@ -147,7 +147,7 @@ public record HelmProcess(HelmFolders folders, int mebibytes, Duration processor
             mebibytes + " MiB of memory (capi.addons.helm-mebibytes)");
         require(
             helm.info().totalCpuDuration().orElse(Duration.ZERO).compareTo(processorTime) <= 0,
-            processorTime.toSeconds() + " s of computing (capi.addons.helm-processor-time)");
+            processorTime.toSeconds() + " s of CPU time (capi.addons.helm-processor-time)");
         require(
             System.nanoTime() - start <= longest.toNanos(),
             longest.toSeconds() + " s (spec.options.timeout)");
@@ -181,7 +181,7 @@ public record HelmProcess(HelmFolders folders, int mebibytes, Duration processor
           AddonReason.HelmLimitExceeded,
           "Helm needed more than "
               + limit
-              + "; correct the chart or its values, or have the limit raised");
+              + "; correct the chart or its values, or raise the limit");
     }
   }
 }

@@ -73,7 +73,7 @@ public final class HelmTurns {
   private static OperationFailure busy() {
     return OperationFailure.throttled(
         AddonReason.HelmReleasePending.name(),
-        "Waiting for a free process of Helm (capi.addons.helm-at-once)",
+        "Waiting for a free Helm process (capi.addons.helm-at-once)",
         PAUSE);
   }
 }

@@ -118,7 +118,8 @@ public record ReleaseChange(
     if (found.size() > 1 || (found.size() == 1 && marked.isEmpty() && search.contested())) {
       throw ChartFailure.of(
           AddonReason.ReleaseConflict,
-          "Namespace %s has chart %s as release %s, and several releases or HelmChartProxies fit each other: set spec.releaseName"
+          ("Namespace %s has chart %s as release %s, but it is ambiguous which release"
+              + " belongs to which HelmChartProxy: set spec.releaseName")
               .formatted(declared.namespace(), inputs.chartName(), String.join(" and ", found)));
     }
     return found.stream().findFirst();

@@ -132,7 +132,7 @@ public final class Repositories {
       if (!offer.digest().isEmpty()
           && !offer.digest().endsWith(Hashing.sha256().hashBytes(archive).toString())) {
         throw ChartFailure.refused(
-            "version %s of %s does not match its published digest; ask its publisher"
+            "version %s of %s does not match its published digest; contact its publisher"
                 .formatted(version, source));
       }
       return archive;
@@ -234,6 +234,6 @@ public final class Repositories {
 
   private static OperationFailure unreadable(ChartSource source) {
     return ChartFailure.unavailable(
-        source.location() + " does not answer as a repository of charts; check spec.repoURL");
+        source.location() + " does not respond like a Helm chart repository; check spec.repoURL");
   }
 }

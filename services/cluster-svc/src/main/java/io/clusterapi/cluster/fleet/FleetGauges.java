@@ -27,11 +27,11 @@ final class FleetGauges {
     this.fleet = fleet;
     totals =
         MultiGauge.builder("capi.clusters")
-            .description("Clusters by their state, and by the cause that they wait for")
+            .description("Number of clusters by state and by the cause of their wait")
             .register(metrics);
     names =
         MultiGauge.builder("capi.cluster.waiting")
-            .description("1 for a cluster that waits or fails; only the oldest of each state")
+            .description("1 for a waiting or failing cluster; only the oldest in each state are reported")
             .register(metrics);
     Gauge.builder("capi.clusters.unread", fleet::countQueued)
         .description("Clusters that this process has yet to read for capi_clusters")

@@ -126,7 +126,7 @@ class FleetMetrics {
     } catch (RuntimeException e) {
       gauges.hide();
       if (!thread.isShutdown()) {
-        LOG.warnf("the clusters were not counted: %s", PlainWords.of(e));
+        LOG.warnf("cannot count the clusters for the metrics: %s", PlainWords.of(e));
       }
     }
   }
@@ -160,7 +160,7 @@ class FleetMetrics {
         throw e;
       }
       // One cluster must not hide the others.
-      ProductFault.report("tell what the cluster " + cluster + " waits for", e, LOG::error);
+      ProductFault.report("determine what the cluster " + cluster + " waits for", e, LOG::error);
       fleet.put(cluster, Optional.of(new Fleet.Answer(Cause.PlanningFails, false)));
     }
   }

@@ -100,7 +100,7 @@ public record KeptHistory(
             .orElseThrow(
                 () ->
                     ApiFailure.badRequest(
-                        "%s: wanted a time such as %s or a duration ago such as 1h30m, found \"%s\"; %s"
+                        "%s: expected a time such as %s or an age such as 1h30m, found \"%s\"; %s"
                             .formatted(parameter, Times.format(since), text, describe())));
     if (at.isAfter(now.plus(CLOCK_SKEW))) {
       throw ApiFailure.badRequest(

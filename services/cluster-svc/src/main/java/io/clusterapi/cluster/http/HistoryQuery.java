@@ -63,7 +63,7 @@ record HistoryQuery(ExtraResource.Request request) {
   Optional<Long> number(String parameter) {
     String text = text(parameter);
     if (!text.matches("\\d{0,15}")) {
-      throw refuse(parameter, "a number that is not negative");
+      throw refuse(parameter, "a non-negative number");
     }
     return text.isEmpty() ? Optional.empty() : Optional.of(Long.parseLong(text));
   }
@@ -97,6 +97,6 @@ record HistoryQuery(ExtraResource.Request request) {
 
   private ApiFailure refuse(String parameter, String wanted) {
     return ApiFailure.badRequest(
-        "%s: wanted %s, found \"%s\"".formatted(parameter, wanted, text(parameter)));
+        "%s: expected %s, found \"%s\"".formatted(parameter, wanted, text(parameter)));
   }
 }

@@ -33,7 +33,8 @@ final class PolicyInForce {
         .onFailure()
         .recoverWithItem(
             List.of(
-                "RolloutPolicy %s does not hold all its Clusters yet: wait until it is Ready before you edit them"
+                ("RolloutPolicy %s is not in effect for all its Clusters yet: wait until it"
+                    + " is Ready before you edit them")
                     .formatted(written.name())));
   }
 

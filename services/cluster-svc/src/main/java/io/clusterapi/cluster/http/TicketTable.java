@@ -59,7 +59,7 @@ class TicketTable implements InternalCall {
                   .addLong(request.path("seconds").asLong()));
       case "find" -> run("select value" + VALID, id);
       case "take" -> run("delete" + VALID + " returning value", id);
-      default -> throw ApiFailure.badRequest("action: wanted put, find or take");
+      default -> throw ApiFailure.badRequest("action: expected put, find or take");
     };
   }
 

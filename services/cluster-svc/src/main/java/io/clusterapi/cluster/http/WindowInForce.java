@@ -46,7 +46,8 @@ final class WindowInForce {
         .onFailure()
         .recoverWithItem(
             List.of(
-                "MaintenanceWindow %s does not hold all its Clusters yet: before you edit one, wait for its annotation %s"
+                ("MaintenanceWindow %s is not in effect for all its Clusters yet: before"
+                    + " you edit one, wait for its annotation %s")
                     .formatted(written.name(), RolloutAnnotations.STATE)));
   }
 

@@ -127,11 +127,11 @@ public class HistoryConsumer implements HealthIndicator {
 
   private Change read(ConsumerRecord<String, byte[]> record) {
     if (record.value() == null || !(codec.decode(record.value()) instanceof ObjectChanged event)) {
-      throw new EventCodec.UnreadableEvent("wanted an ObjectChanged on " + record.topic());
+      throw new EventCodec.UnreadableEvent("expected an ObjectChanged on " + record.topic());
     }
     if (event.getAt().isBefore(Instant.EPOCH)
         || event.getAt().isAfter(clock.instant().plus(MAX_CLOCK_SKEW))) {
-      throw new EventCodec.UnreadableEvent("wanted a time in the past, found " + event.getAt());
+      throw new EventCodec.UnreadableEvent("expected a time in the past, found " + event.getAt());
     }
     return Change.of(event);
   }
@@ -170,7 +170,7 @@ public class HistoryConsumer implements HealthIndicator {
         thread.execute(() -> expire(cutoff));
       }
     } catch (RuntimeException e) {
-      LOG.warnf("old entries of the history were not removed: %s", e.getMessage());
+      LOG.warnf("cannot remove old history entries: %s", e.getMessage());
     }
   }
 }

@@ -90,7 +90,7 @@ class ApplyResource implements OperationHandler {
               + request.path("kind").asText()
               + " "
               + request.path("name").asText()
-              + " were not applied; first: "
+              + " were not applied; first error: "
               + failed.get(0).object()
               + ": "
               + failed.get(0).message(),
@@ -157,7 +157,7 @@ class ApplyResource implements OperationHandler {
 
   private static OperationFailure tooLarge(String source, String limit) {
     return OperationFailure.terminal(
-        "InvalidManifest", source + " holds more than " + limit + "; split it into several");
+        "InvalidManifest", source + " contains more than " + limit + "; split it into several resources");
   }
 
   private static Map<String, String> ofSecret(Optional<Secret> secret, String name) {

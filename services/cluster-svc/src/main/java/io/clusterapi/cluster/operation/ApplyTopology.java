@@ -147,7 +147,7 @@ class ApplyTopology implements OperationHandler {
                     .orElseThrow(
                         () ->
                             OperationFailure.terminal(
-                                "ClusterClassMissing", "the ClusterClass is gone")));
+                                "ClusterClassMissing", "the ClusterClass no longer exists")));
   }
 
   <T extends HasMetadata> Uni<Optional<T>> findOwn(Class<T> type, String namespace, String name) {

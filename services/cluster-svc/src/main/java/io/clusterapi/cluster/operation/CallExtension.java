@@ -176,7 +176,7 @@ class CallExtension implements OperationHandler {
                                 .stream())
                     .filter(patch -> patch.name.equals(call.patch()))
                     .findFirst()
-                    .orElseThrow(() -> new ExtensionFailure("the patch is gone")))
+                    .orElseThrow(() -> new ExtensionFailure("the patch no longer exists in the ClusterClass")))
         .chain(
             patch ->
                 client.call(
@@ -204,7 +204,7 @@ class CallExtension implements OperationHandler {
     Hook hook = call.call().hook();
     return store
         .find(Kinds.of(Cluster.class), call.namespace(), call.name())
-        .map(found -> found.orElseThrow(() -> new ExtensionFailure("the Cluster is gone")))
+        .map(found -> found.orElseThrow(() -> new ExtensionFailure("the Cluster no longer exists")))
         .chain(
             cluster ->
                 client.call(
@@ -217,7 +217,7 @@ class CallExtension implements OperationHandler {
                   ? new Answer("", "", 0, null)
                   : new Answer(
                       "",
-                      "holds the Cluster" + Answers.describeMessage(answer),
+                      "is blocking the Cluster" + Answers.describeMessage(answer),
                       after(Duration.ofSeconds(seconds)),
                       null);
             });

@@ -47,19 +47,19 @@ record CloudPreflight(ServiceClient services, Cluster cluster, PreflightRequest 
             all ->
                 complete(
                     all.stream().flatMap(List::stream).toList(),
-                    "The provider has nothing to look up"))
+                    "The provider has nothing to check"))
         .ifNoItem()
         .after(TIME_LIMIT)
         .failWith(
             () ->
                 new ServiceClient.Failure(
-                    ServiceClient.Problem.OwnerAway, "no answer in time", null))
+                    ServiceClient.Problem.OwnerAway, "the request timed out", null))
         .onFailure()
         .recoverWithItem(
             failure ->
                 CloudQuestion.unanswered(
                     "Cluster " + cluster.getMetadata().getName(),
-                    "%s made no check: %s"
+                    "%s could not run the check: %s"
                         .formatted(provider.get().service(), failure.getMessage()),
                     Finding.AGAIN));
   }
@@ -138,7 +138,7 @@ record CloudPreflight(ServiceClient services, Cluster cluster, PreflightRequest 
               }
               if (!reply.ok()) {
                 throw new ServiceClient.Failure(
-                    ServiceClient.Problem.OwnerFailed, "it answered " + reply.code(), null);
+                    ServiceClient.Problem.OwnerFailed, "it returned HTTP " + reply.code(), null);
               }
               return Uni.createFrom().item(Mapper.value(reply.body(), CheckReport.class));
             });

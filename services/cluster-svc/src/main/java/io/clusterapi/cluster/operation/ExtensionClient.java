@@ -102,7 +102,7 @@ class ExtensionClient {
             .findFirst();
     if (found.isEmpty()) {
       return Uni.createFrom()
-          .failure(new ExtensionFailure("its ExtensionConfig lists no such handler of " + hook));
+          .failure(new ExtensionFailure("its ExtensionConfig lists no such handler for the hook " + hook));
     }
     Handler handler = found.get();
     ObjectNode sent = request.objectNode().setAll(request);
@@ -159,13 +159,13 @@ class ExtensionClient {
 
   private static JsonNode parse(WholeAnswer answer) {
     if (answer.code() != 200) {
-      throw new ExtensionFailure("it answered HTTP " + answer.code());
+      throw new ExtensionFailure("it returned HTTP " + answer.code());
     }
     try {
       return Mapper.json().readTree(answer.body().getBytes());
     } catch (IOException e) {
       // The parser's message quotes the answer, which may hold keys.
-      throw new ExtensionFailure("its answer is not JSON");
+      throw new ExtensionFailure("its response is not JSON");
     }
   }
 }

@@ -69,7 +69,7 @@ class RolloutMetrics implements WatchRequestListener {
             policy.getMetadata().getName());
     Map<Series, Integer> values = new HashMap<>();
     values.put(
-        new Series("capi.rollout.stalled", "1 while a rollout needs a person", tags),
+        new Series("capi.rollout.stalled", "1 while a rollout needs manual intervention", tags),
         Progress.of(status).isStalled() ? 1 : 0);
     for (RolloutPolicyStatus.Stage stage :
         Objects.requireNonNullElse(status.stages, List.<RolloutPolicyStatus.Stage>of())) {

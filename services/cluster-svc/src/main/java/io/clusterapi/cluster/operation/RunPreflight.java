@@ -95,7 +95,7 @@ class RunPreflight implements OperationHandler {
         .map(
             found ->
                 found.orElseThrow(
-                    () -> OperationFailure.terminal("ClusterNotFound", "the Cluster is gone")))
+                    () -> OperationFailure.terminal("ClusterNotFound", "the Cluster no longer exists")))
         .chain(
             cluster ->
                 readGroups(cluster)
@@ -124,8 +124,8 @@ class RunPreflight implements OperationHandler {
                         .item(
                             CloudQuestion.unanswered(
                                 "Cluster " + request.spec().clusterName + ", spec.topology",
-                                "The class gives no plan: " + why,
-                                "Correct the Cluster or its class")))
+                                "The topology cannot be computed from the ClusterClass: " + why,
+                                "Correct the Cluster or its ClusterClass")))
             .orElseGet(() -> new CloudPreflight(services, cluster, request).check(route.steps()));
     return checkEtcd(etcd, request)
         .chain(
@@ -262,7 +262,7 @@ class RunPreflight implements OperationHandler {
   private Uni<List<UpgradeFinding>> checkEtcd(
       Optional<EtcdSafety> found, PreflightRequest request) {
     if (found.isEmpty()) {
-      String why = "No KubeadmControlPlane runs an etcd for the cluster";
+      String why = "The cluster's etcd is not managed by a KubeadmControlPlane";
       return Uni.createFrom()
           .item(List.of(UpgradeRisk.ETCD.skipped(why), UpgradeRisk.SNAPSHOT.skipped(why)));
     }

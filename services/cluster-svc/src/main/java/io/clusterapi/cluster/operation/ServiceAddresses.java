@@ -66,6 +66,6 @@ final class ServiceAddresses {
 
   private static ConfigurationException refusal(String wanted, String entry) {
     return new ConfigurationException(
-        "%s: wanted %s, found \"%s\"".formatted(SETTING, wanted, entry));
+        "%s: expected %s, found \"%s\"".formatted(SETTING, wanted, entry));
   }
 }

@@ -45,7 +45,7 @@ class UpdaterCall implements InternalCall {
     Hook hook =
         Hook.find(call.path("hook").asText())
             .filter(Hook::isOfUpdates)
-            .orElseThrow(() -> ApiFailure.badRequest("hook: wanted a hook of updates in place"));
+            .orElseThrow(() -> ApiFailure.badRequest("hook: expected an in-place update hook"));
     ObjectNode request = hook.newRequest().setAll(call.withObjectProperty("objects"));
     String namespace = call.path("namespace").asText();
     return services
@@ -82,7 +82,8 @@ class UpdaterCall implements InternalCall {
       return Uni.createFrom()
           .item(
               problem(
-                  "wanted one handler, found %s; remove the others, or narrow spec.namespaceSelector of their ExtensionConfigs"
+                  ("expected one handler, found %s; remove the others, or narrow"
+                      + " spec.namespaceSelector of their ExtensionConfigs")
                       .formatted(Answers.shorten(String.join(", ", handlers)))));
     }
     String handler = handlers.get(0);

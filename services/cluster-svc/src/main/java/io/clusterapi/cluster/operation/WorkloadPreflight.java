@@ -27,7 +27,7 @@ final class WorkloadPreflight {
   static final List<UpgradeRisk> RISKS =
       List.of(UpgradeRisk.APIS, UpgradeRisk.BUDGETS, UpgradeRisk.SKEW);
   private static final String REMEDY =
-      "Make the API server answer, or check this yourself and waive it";
+      "Make the API server reachable, or verify this manually and waive the check";
 
   private final Survey survey;
   private final PreflightRequest request;
@@ -69,7 +69,7 @@ final class WorkloadPreflight {
 
   private List<UpgradeFinding> checkApis(boolean rolling, Duration quietPeriod, Instant now) {
     if (!request.raisesMinor()) {
-      return List.of(UpgradeRisk.APIS.skipped("The control plane gets no new minor version"));
+      return List.of(UpgradeRisk.APIS.skipped("The control plane keeps its minor version"));
     }
     List<String> nodes = survey.listApiServers();
     Map<String, ApiUsage> answers = new TreeMap<>();
@@ -85,7 +85,7 @@ final class WorkloadPreflight {
             UpgradeRisk.APIS.unknown(
                 "API server of Node " + node,
                 "Not checked: " + e.getMessage(),
-                REMEDY + ". If its host is gone, delete the Node"));
+                REMEDY + ". If its instance is gone, delete the Node"));
       }
     }
     if (answers.isEmpty()) {

@@ -154,7 +154,7 @@ final class Link {
     try {
       step.run();
     } catch (RuntimeException | OutOfMemoryError unexpected) {
-      String why = ProductFault.report("keep the link to " + clusterKey, unexpected, LOG::error);
+      String why = ProductFault.report("stay connected to " + clusterKey, unexpected, LOG::error);
       synchronized (this) {
         backoff.slowDown();
         disconnectAndRetry(why);
@@ -210,7 +210,7 @@ final class Link {
             .map(value -> new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8));
     if (kubeconfig.isEmpty()) {
       disconnectAndRetry(
-          "Secret " + clusterKey.namespace() + "/" + secretName + " has no key value");
+          "Secret " + clusterKey.namespace() + "/" + secretName + " has no key named value");
       return;
     }
     try {
@@ -488,7 +488,7 @@ final class Link {
     @Override
     public void failed(WorkloadException failure) {
       Logger.Level level = ++failures == WATCH_FAILURES ? Logger.Level.WARN : Logger.Level.DEBUG;
-      LOG.logf(level, "%s; cluster-svc tries again", failure.getMessage());
+      LOG.logf(level, "%s; cluster-svc will retry", failure.getMessage());
       workers.execute(probes::probeNow);
     }
   }

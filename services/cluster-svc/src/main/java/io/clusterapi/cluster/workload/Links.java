@@ -85,7 +85,8 @@ class Links implements WatchRequestListener {
     Counter postponed =
         Counter.builder("capi.links.postponed")
             .description(
-                "Probes, pings and reconnects that waited, since this process was overloaded")
+                "Probes, pings and reconnects that were delayed because this process was"
+                    + " overloaded")
             .register(metrics);
     this.timers = new YieldingTimers(Timers.of(vertx), System::nanoTime, postponed::increment);
     this.clock = clock;
@@ -109,7 +110,8 @@ class Links implements WatchRequestListener {
     this.turns = new LinkTurns(Timers.of(vertx));
     Gauge.builder("capi.links.waiting", turns::size)
         .description(
-            "Workload clusters not checked since the start; their stored state counts until then")
+            "Workload clusters not checked since this process started; their stored state"
+                + " is used until then")
         .register(metrics);
   }
 

@@ -109,7 +109,7 @@ class ChartGuardsTest {
                 beforeWait -> {
                   assertThatThrownBy(
                           () -> turns.run(new ClusterKey("a", "2"), Set.of(), unused -> ""))
-                      .hasMessageContaining("free process");
+                      .hasMessageContaining("free Helm process");
                   return turns.run(new ClusterKey("b", "1"), Set.of(), unused -> "ran");
                 }))
         .isEqualTo("ran");

@@ -90,7 +90,7 @@ class RepositoriesTest {
   void aRedirectReachesOnlyAnAllowedPrivateServerAndCarriesNoLogin() {
     server.redirect("/demo-1.9.0.tgz", other.url("https") + "/demo-1.9.0.tgz?signature=abc");
     assertThatThrownBy(() -> allowing(server).fetch(source("https", ChartServer.LOGIN), "1.9.0"))
-        .hasMessageContaining("no public HTTPS server")
+        .hasMessageContaining("not a public HTTPS server")
         .hasMessageNotContaining("abc");
     assertThat(other.logins()).isEmpty();
 

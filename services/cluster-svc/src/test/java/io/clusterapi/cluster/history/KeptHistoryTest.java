@@ -37,7 +37,7 @@ class KeptHistoryTest {
   void aRefusalSaysWhatIsKept() {
     for (String text :
         List.of("", "yesterday", "-5m", "10", "2026-01-10 11:00", "9".repeat(30) + "d")) {
-      assertRefused(text, 400, "at: wanted a time such as");
+      assertRefused(text, 400, "at: expected a time such as");
     }
     assertRefused("2026-01-10T12:01:00Z", 400, "is in the future");
     assertRefused("2d1s", 410, "2026-01-08T11:59:59.000Z is too early");

@@ -292,7 +292,7 @@ class LinkTest {
     link.open();
     await().atMost(SOON).until(() -> !told.isEmpty());
     assertThat(((LinkObservation) told.get(0)).message())
-        .contains("cannot keep the link", "fault ID");
+        .contains("cannot stay connected", "fault ID");
     kubeconfig = kubeconfig();
     await().atMost(SOON).until(() -> told.stream().anyMatch(NodesObservation.class::isInstance));
   }

@@ -22,12 +22,12 @@ class HistorySettings {
           long maxBytes) {
     if (age.compareTo(MIN_AGE) < 0 || age.compareTo(MAX_AGE) > 0) {
       throw new ConfigurationException(
-          "capi.history.retention: wanted a duration from 1M to 3650D, found %d seconds"
+          "capi.history.retention: expected a duration from 1M to 3650D, found %d seconds"
               .formatted(age.toSeconds()));
     }
     if (maxBytes < MIN_BYTES) {
       throw new ConfigurationException(
-          "capi.history.bytes-per-cluster: wanted at least %d, found %d"
+          "capi.history.bytes-per-cluster: expected at least %d, found %d"
               .formatted(MIN_BYTES, maxBytes));
     }
     return new Retention(age, maxBytes);

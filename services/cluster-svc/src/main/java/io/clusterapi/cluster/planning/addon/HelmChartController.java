@@ -127,7 +127,7 @@ public final class HelmChartController implements Controller<HelmChartProxy> {
     }
     Retry retry = scope.memory();
     boolean failed = retry != null && retry.inputs().equals(generation);
-    Note act = new Note(AddonReason.PreparingToHelmInstall, "The chart's version is looked up");
+    Note act = new Note(AddonReason.PreparingToHelmInstall, "Resolving the chart's version");
     show(
         scope,
         false,

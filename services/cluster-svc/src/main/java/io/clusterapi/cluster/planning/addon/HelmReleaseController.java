@@ -41,20 +41,21 @@ public final class HelmReleaseController implements Controller<HelmReleaseProxy>
     if (obstacles.stopAll() || (chart != null && chart.paused())) {
       scope.findRunning().ifPresent(Operation::forget);
     } else if (cluster.isMarkedForDeletion()) {
-      scope.drop("the release ends with its Cluster");
+      scope.drop("the release is deleted with its Cluster");
     } else if (!scope
             .object()
             .getMetadata()
             .getName()
             .equals(ReleasePlanner.nameOf(name, snapshot.cluster()))
         || (chart == null && scope.memory().places.isEmpty())) {
-      scope.drop("no HelmChartProxy asks for it");
+      scope.drop("no HelmChartProxy requires this release");
     } else if (chart == null) {
       scope.findRunning().ifPresent(Operation::forget);
       scope.withdrawReport();
       scope.show(
           AddonReason.ChartProxyMissing,
-          "HelmChartProxy %s is missing, and its release stays: apply it again, or delete this object"
+          ("HelmChartProxy %s is missing, and its release stays installed: apply it again,"
+              + " or delete this object")
               .formatted(name));
     } else {
       new ReleaseStep(scope, cluster, chart, charts.values(), obstacles).plan();

@@ -85,7 +85,8 @@ final class ReleaseStep {
       scope.withdrawReport();
       show(
           AddonReason.ReleaseConflict,
-          "The older HelmChartProxy %s has the release %s: delete it, or change spec.releaseName"
+          ("The older HelmChartProxy %s already manages the release %s: delete it, or"
+              + " change spec.releaseName")
               .formatted(rival.get().name(), claims.place()));
     } else if (chart.isOnce() && isIntact()) {
       awaitWorkloads();
@@ -164,7 +165,7 @@ final class ReleaseStep {
       report(Distance.OUTDATED, ChildNames.suffix(16, scope.uid(), chart.revision()));
       scope.object().getStatus().chartGeneration = chart.generation();
     }
-    scope.begin(HelmWork.RENDER, render, inputs, "the values are rendered");
+    scope.begin(HelmWork.RENDER, render, inputs, "rendering the chart's values");
   }
 
   private void install(HelmWork.Render render, String inputs) {
@@ -194,7 +195,7 @@ final class ReleaseStep {
         token,
         "Release "
             + claims.place()
-            + " is to get version "
+            + " is to be deployed with version "
             + chart.version()
             + " and its values")) {
       if (!memory.places.contains(claims.place())) {
@@ -334,9 +335,9 @@ final class ReleaseStep {
     } else {
       show(
           AddonReason.HelmReleaseNotReady,
-          "spec.options.timeout is over, and the release still waits for "
+          "spec.options.timeout has expired, and the release is still waiting for "
               + waiting
-              + ": look at its Pods in the workload cluster");
+              + ": check its Pods in the workload cluster");
     }
     if (memory.checkAt != null && scope.now().isBefore(memory.checkAt)) {
       scope.wakeAt(memory.checkAt);
@@ -345,7 +346,7 @@ final class ReleaseStep {
           HelmWork.CHECK,
           new HelmWork.Check(claims.place(), chart.has("waitForJobs")),
           installed.digest(),
-          "the release's workloads are checked");
+          "checking the release's workloads");
     }
   }
 

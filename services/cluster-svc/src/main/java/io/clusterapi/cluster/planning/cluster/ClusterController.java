@@ -243,7 +243,7 @@ public final class ClusterController implements Controller<Cluster> {
     if (initialized) {
       initialization.controlPlaneInitialized = true;
       plan.because(
-          new Note(ClusterReason.ControlPlaneInitialized, "the control plane answers requests"));
+          new Note(ClusterReason.ControlPlaneInitialized, "the control plane is serving requests"));
     }
   }
 
@@ -262,7 +262,7 @@ public final class ClusterController implements Controller<Cluster> {
     plan.because(
         Note.of(
             ClusterReason.EndpointKnown,
-            "the API server will answer at %s:%d",
+            "the API server's endpoint is %s:%d",
             copy.host,
             copy.port));
   }

@@ -78,7 +78,7 @@ public final class DeletionRequestController implements Controller<DeletionReque
       if (hold.isPresent()) {
         return Progress.stalled(
             hold.get().reason(),
-            "If you release this request after %s, %s is deleted at once. %s"
+            "If you release this request after %s, %s is deleted immediately. %s"
                 .formatted(deadline, subject, hold.get().message()));
       }
       if (Protection.isOn(cluster.getMetadata().getAnnotations())) {
@@ -91,7 +91,7 @@ public final class DeletionRequestController implements Controller<DeletionReque
         plan.wakeAt(deadline);
         return Progress.reconciling(
             ClusterReason.GracePeriod.name(),
-            "%s will be deleted at %s; delete this request to call that off"
+            "%s will be deleted at %s; delete this request to cancel the deletion"
                 .formatted(subject, deadline));
       }
       if (Clusters.isPaused(cluster)) {
@@ -108,7 +108,7 @@ public final class DeletionRequestController implements Controller<DeletionReque
     }
     return Progress.reconciling(
         ClusterReason.ClusterDeleting.name(),
-        subject + " is being deleted; that cannot be called off");
+        subject + " is being deleted; the deletion can no longer be canceled");
   }
 
   /** Only a request that has seen its Cluster has a deadline. */

@@ -127,10 +127,10 @@ final class Milestones {
         .filter(last -> is(last, ControlPlaneLost))
         .isPresent()) {
       if (Conditions.isTrue(conditions, PLANE) && Conditions.isTrue(conditions, PROBE)) {
-        add(ControlPlaneRecovered, "the control plane serves again");
+        add(ControlPlaneRecovered, "the control plane is serving requests again");
       }
     } else if (Conditions.message(conditions, PLANE).startsWith(Phrases.NO_HOST) || hasOutage()) {
-      add(ControlPlaneLost, "the control plane no longer serves");
+      add(ControlPlaneLost, "the control plane is no longer serving requests");
     }
   }
 

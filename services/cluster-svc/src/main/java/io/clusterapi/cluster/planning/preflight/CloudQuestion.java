@@ -108,7 +108,7 @@ public final class CloudQuestion {
         findings.add(
             UpgradeRisk.QUOTA.warning(
                 objectOf(finding),
-                finding.found() + ", so the groups must take turns",
+                finding.found() + ", so the groups must be upgraded one at a time",
                 finding.remedy()));
       } else if (ROOM.contains(subject)) {
         findings.add(translate(UpgradeRisk.QUOTA, finding));
@@ -191,7 +191,7 @@ public final class CloudQuestion {
             .filter(image -> image.group.equals(group.machines().name()))
             .findFirst();
     if (path.isEmpty() || given.isEmpty()) {
-      given.ifPresent(image -> remarks.add(unused(image, "that group's template names none")));
+      given.ifPresent(image -> remarks.add(unused(image, "that group's template names no image")));
       path.ifPresent(
           field ->
               remarkOnOldImage(
@@ -233,8 +233,8 @@ public final class CloudQuestion {
       remarks.add(
           UpgradeRisk.IMAGE.warning(
               group.title(),
-              "It goes to %s, but keeps the image %s".formatted(next.version(), image),
-              "Name an image with the new kubelet"));
+              "It is upgraded to %s, but keeps the image %s".formatted(next.version(), image),
+              "Specify an image that has the new kubelet version"));
     }
   }
 }

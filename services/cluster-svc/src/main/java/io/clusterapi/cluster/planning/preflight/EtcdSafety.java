@@ -71,18 +71,18 @@ public record EtcdSafety(Cluster cluster, KubeadmControlPlane controlPlane) {
             .max(Comparator.comparing(EtcdSafety::takenAt));
     if (newest.filter(found -> takenAt(found).plus(RECENT).isAfter(now)).isPresent()) {
       return UpgradeRisk.SNAPSHOT.passed(
-          "EtcdSnapshot %s is from %s"
+          "EtcdSnapshot %s was taken at %s"
               .formatted(newest.get().getMetadata().getName(), takenAt(newest.get())));
     }
     Optional<EtcdSnapshotSchedule> schedule =
         schedules.stream().filter(this::precedesUpgrade).findFirst();
     if (schedule.isPresent()) {
       return UpgradeRisk.SNAPSHOT.passed(
-          "EtcdSnapshotSchedule %s takes one before the first Machine"
+          "EtcdSnapshotSchedule %s takes a snapshot before the upgrade"
               .formatted(schedule.get().getMetadata().getName()));
     }
     String object = "Cluster " + cluster.getMetadata().getName();
-    String found = "It has no verified snapshot of the last %d hours".formatted(RECENT.toHours());
+    String found = "It has no verified snapshot from the last %d hours".formatted(RECENT.toHours());
     String command = "clusterctl snapshot take " + arguments();
     return hasStore
         ? UpgradeRisk.SNAPSHOT.failed(object, found, "Run: " + command)

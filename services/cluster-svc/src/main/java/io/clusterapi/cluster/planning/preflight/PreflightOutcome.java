@@ -39,8 +39,8 @@ public record PreflightOutcome(
         kept.add(
             risk.warning(
                 null,
-                "%d more findings are left out".formatted(more),
-                "Settle the others, and check again"));
+                "%d more findings are not shown".formatted(more),
+                "Resolve the listed findings, and check again"));
       }
     }
     return new PreflightOutcome(kept, counts);

@@ -68,7 +68,7 @@ public final class RemovedApis {
             .orElse("");
     return List.of(
         UpgradeRisk.APIS.passed(
-            "%s served no API that %s lacks%s"
+            "%s received no request for an API that is removed in %s%s"
                 .formatted(
                     servers.size() == 1 ? "1 API server has" : servers.size() + " API servers have",
                     request.target(),
@@ -89,11 +89,11 @@ public final class RemovedApis {
     Instant since = Instant.ofEpochSecond(count(name).since());
     return count(name).equals(request.counts().get(name)) && !now.isBefore(since.plus(quietPeriod))
         ? UpgradeRisk.APIS.warning(
-            object, found + ", but not since " + since, "Make sure that no rare job still needs it")
+            object, found + ", but not since " + since, "Make sure that no infrequent job still needs it")
         : UpgradeRisk.APIS.failed(
             object,
             found,
-            "%s. A hold ends after %s without a request"
+            "%s. The check stops blocking the upgrade after %s without such a request"
                 .formatted(remedy, quietPeriod.toString().substring(2).toLowerCase(Locale.ROOT)));
   }
 

@@ -72,7 +72,8 @@ public final class Skew {
                             group
                                 .map(one -> "Upgrade " + one.title() + " first")
                                 .orElse(
-                                    "Upgrade or remove the Node; no group of machines does that"))));
+                                    "Upgrade or remove the Node; no control plane or"
+                                        + " worker group manages it"))));
       }
     }
     return findings.isEmpty()
@@ -88,10 +89,10 @@ public final class Skew {
     return Optional.of(
         UpgradeRisk.SKEW.failed(
             cluster,
-            "The control plane cannot go from %s to %s".formatted(from, to),
+            "The control plane cannot be upgraded from %s to %s".formatted(from, to),
             rise < 0
                 ? "Choose a later version"
-                : "Go through v1.%d first".formatted(Versions.minor(from) + 1)));
+                : "Upgrade to v1.%d first".formatted(Versions.minor(from) + 1)));
   }
 
   private static Optional<String> findGap(String kubelet, String controlPlane, int allowed) {
@@ -102,7 +103,7 @@ public final class Skew {
     return Optional.of(
         behind < 0
             ? "Its version %s is newer than the control plane's %s".formatted(kubelet, controlPlane)
-            : "Its version %s would be %d minor versions behind %s, and %d are allowed"
+            : "Its version %s would be %d minor versions behind %s, but at most %d are allowed"
                 .formatted(kubelet, behind, controlPlane, allowed));
   }
 }

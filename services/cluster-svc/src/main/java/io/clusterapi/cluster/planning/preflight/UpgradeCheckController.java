@@ -177,7 +177,7 @@ public final class UpgradeCheckController implements Controller<UpgradeCheck> {
                     risk.unknown(
                         "Cluster " + request.spec().clusterName,
                         why,
-                        "Check that all services run"))
+                        "Check that all services of the management plane are running"))
             .toList(),
         request.counts());
   }
@@ -199,7 +199,7 @@ public final class UpgradeCheckController implements Controller<UpgradeCheck> {
                 describe(status, finding -> UpgradeFinding.WARNING.equals(finding.result))
                     .map(text -> Progress.ready(ClusterReason.PreflightWarning.name(), text)))
         .orElse(
-            Progress.ready(ClusterReason.PreflightPassed.name(), "the pre-flight found nothing"));
+            Progress.ready(ClusterReason.PreflightPassed.name(), "the pre-flight checks found no problems"));
   }
 
   private static Optional<String> describe(

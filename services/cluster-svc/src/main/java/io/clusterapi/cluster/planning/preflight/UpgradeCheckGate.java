@@ -49,7 +49,7 @@ public final class UpgradeCheckGate {
   public static Verdict ask(
       Cluster cluster, String changeId, ClusterSnapshot snapshot, ResourcePlan.Builder<?> plan) {
     if (PreflightWaiver.of(cluster.getMetadata().getAnnotations()).coversAll()) {
-      return new Verdict(ClusterReason.PreflightPassed, "the pre-flight is waived");
+      return new Verdict(ClusterReason.PreflightPassed, "the pre-flight checks are waived");
     }
     Verdict running =
         new Verdict(

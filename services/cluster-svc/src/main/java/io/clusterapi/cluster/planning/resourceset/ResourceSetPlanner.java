@@ -122,7 +122,7 @@ public final class ResourceSetPlanner implements ClusterPlanner {
           .forEach(set -> applyOutdated(set, rows, scope));
     }
     setOwners(binding, cluster, bound);
-    Note because = new Note(ClusterReason.ResourcesApplied, "the record of the applied resources");
+    Note because = new Note(ClusterReason.ResourcesApplied, "recording which resources were applied");
     scope.effect(
         before.isPresent()
             ? new Effect.Update(binding, because)
@@ -316,7 +316,7 @@ public final class ResourceSetPlanner implements ClusterPlanner {
       if (isOfWrongType(reference, source.get())) {
         return new ResourceSetConditions.Outcome(
             ClusterReason.WrongSecretType,
-            "Secret %s has type \"%s\", only %s is applied"
+            "Secret %s has type \"%s\", expected %s"
                 .formatted(reference.name, source.get().getType(), SECRET_TYPE));
       }
     }

@@ -51,7 +51,7 @@ public record FleetCluster(
       return Optional.empty();
     }
     if (!local && !member.message.isEmpty()) {
-      member.message = "has a finding: see its UpgradeCheck";
+      member.message = "has a pre-flight finding: see its UpgradeCheck";
     }
     List<Condition> conditions = Conditions.read(cluster);
     List<String> failed =

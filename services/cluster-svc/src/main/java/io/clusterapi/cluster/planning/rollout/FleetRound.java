@@ -96,7 +96,7 @@ final class FleetRound {
     permits.put(cluster.key(), permit);
     note(
         StageReason.Permitted,
-        "%s of stage %s may take change %s: %s"
+        "%s of stage %s is permitted to roll out change %s: %s"
             .formatted(name(cluster), stage, permit.change, because));
   }
 

@@ -132,7 +132,7 @@ final class FleetStatus {
         .map(
             cluster ->
                 Progress.reconciling(
-                    StageReason.Enrolling.name(), round.name(cluster) + " is not held yet"));
+                    StageReason.Enrolling.name(), round.name(cluster) + " is not under the policy's control yet"));
   }
 
   private Progress judge(Optional<StageRound> current) {
@@ -192,7 +192,7 @@ final class FleetStatus {
     if (paused != Conditions.isTrue(status.conditions, PAUSED)) {
       round.note(
           paused ? StageReason.Paused : StageReason.Resumed,
-          paused ? "no further replacement begins" : "the rollout goes on");
+          paused ? "no further Machine replacement starts" : "the rollout continues");
     }
     status.conditions =
         Conditions.set(

@@ -259,13 +259,15 @@ final class PermitStep {
     if (member.named != null && !member.stages.containsKey(member.named)) {
       return waitFor(
           StageReason.PolicyNotFound,
-          "waits for RolloutPolicy %s, which the annotation %s names: create it, give it a stage that selects this Cluster, and let it allow this namespace"
+          ("waits for RolloutPolicy %s, which the annotation %s names: create it, give it a"
+              + " stage that selects this Cluster, and allow this namespace in it")
               .formatted(member.named, Rollouts.POLICY));
     }
     return member.stages.size() > 1
         ? waitFor(
             StageReason.PolicyConflict,
-            "waits because several RolloutPolicies select it: change their selectors or its labels")
+            "waits because several RolloutPolicies select the Cluster: change their"
+                + " selectors or its labels")
         : Optional.empty();
   }
 
@@ -279,7 +281,7 @@ final class PermitStep {
       return showFinding(verdict);
     }
     member.phase = Phase.Checking;
-    return waitFor(verdict.reason(), "waits for its pre-flight: " + verdict.message());
+    return waitFor(verdict.reason(), "waits for its pre-flight checks: " + verdict.message());
   }
 
   /** A blocked Cluster has no place. It asks for one again when the finding is gone. */
@@ -294,7 +296,7 @@ final class PermitStep {
 
   private Optional<RolloutWait> showFinding(UpgradeCheckGate.Verdict verdict) {
     if (verdict.reason() == ClusterReason.PreflightFailed) {
-      member.message = "waits for a remedy: " + FleetCluster.shorten(verdict.message());
+      member.message = "is blocked by a pre-flight check: " + FleetCluster.shorten(verdict.message());
     }
     return waitFor(StageReason.PreflightFailed, member.message);
   }
@@ -323,7 +325,7 @@ final class PermitStep {
     String turn =
         "waits for its turn in stage %s of RolloutPolicy %s"
             .formatted(member.stages.get(policy()), policy());
-    String window = member.opensAt == null ? "" : ", and for its window at " + member.opensAt;
+    String window = member.opensAt == null ? "" : ", and for its maintenance window at " + member.opensAt;
     return Optional.of(
         new RolloutWait(StageReason.WaitingForPermit.name(), turn + window, member.opensAt));
   }

@@ -86,7 +86,7 @@ public final class RolloutPolicyController implements Controller<RolloutPolicy> 
     Memory memory = new Memory(new TreeMap<>(), RolloutControls.skips(policy));
     memory.skips().stream()
         .filter(entry -> !before.skips().contains(entry))
-        .forEach(entry -> round.note(StageReason.Skipped, "the rollout leaves out " + entry));
+        .forEach(entry -> round.note(StageReason.Skipped, "the rollout skips " + entry));
     FleetStatus status = new FleetStatus(round, stages, now);
     status.noteStart();
     Optional<String> blocker = Optional.empty();

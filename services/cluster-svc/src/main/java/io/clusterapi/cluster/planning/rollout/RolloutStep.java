@@ -270,7 +270,7 @@ public final class RolloutStep {
     return "Change %s %s %d Machines"
         .formatted(
             change.id(),
-            change.returning() ? "takes back an unfinished change of" : "rolls out to",
+            change.returning() ? "reverts an unfinished change on" : "rolls out to",
             change.machines());
   }
 

@@ -152,7 +152,7 @@ final class StageRound {
         .findFirst()
         .map(
             cluster ->
-                "%s has taken its change, and waits for a gate: %s"
+                "%s has rolled out its change, and waits for a health gate: %s"
                     .formatted(round.name(cluster), cluster.failedGate()))
         .orElse(
             "%d of %d Clusters are up to date, at most %d change at once"
@@ -186,7 +186,7 @@ final class StageRound {
             cluster,
             spec.name,
             hasFailed(cluster) && cluster.mayCure()
-                ? "it may cure the failure"
+                ? "the change may fix the failure"
                 : round.isReleased(cluster) ? "it was released" : "it is its turn");
         active++;
         reserved -= damaged && !hasFailed(cluster) ? 1 : 0;
@@ -222,7 +222,7 @@ final class StageRound {
     return earlier.stream()
         .filter(stage -> stage.rotates || !round.hasCome(gathered))
         .findFirst()
-        .map(stage -> "waits for the rotations of stage " + stage.spec.name);
+        .map(stage -> "waits for the credential rotations of stage " + stage.spec.name);
   }
 
   /** Why a Cluster could not use a permit. */
@@ -233,7 +233,7 @@ final class StageRound {
             () ->
                 Optional.ofNullable(cluster.member().opensAt)
                     .filter(time -> !round.hasCome(time))
-                    .map(time -> "waits for its window, at " + time));
+                    .map(time -> "waits for its maintenance window, at " + time));
   }
 
   private Optional<String> findObstacle(FleetCluster cluster) {
@@ -277,7 +277,7 @@ final class StageRound {
                           .map(why -> round.name(cluster) + " " + why)
                           .stream())
               .findFirst()
-              .orElse("waits for a free place"));
+              .orElse("waits until another Cluster finishes its rollout"));
     }
   }
 

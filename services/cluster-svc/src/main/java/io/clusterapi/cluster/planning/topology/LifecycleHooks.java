@@ -121,7 +121,7 @@ public final class LifecycleHooks {
             calls, List.of(cluster.getMetadata().getGeneration(), registry.revisions(calls)));
     if (answers.isEmpty()) {
       return Optional.of(
-          new Wait(hook, false, hook + ": waiting for the answer of " + names(calls)));
+          new Wait(hook, false, hook + ": waiting for a response from " + names(calls)));
     }
     List<String> lines = new ArrayList<>();
     boolean failed = false;

@@ -176,7 +176,7 @@ public final class TopologyStep {
     } else if (current.get().phase() == Phase.FAILED
         && !request(current.get()).state().equals(state)) {
       forget(current.get());
-      begin(due.orElse("a change that failed was taken back"));
+      begin(due.orElse("a failed change was reverted"));
     }
     if (wait.isPresent() && current.flatMap(OperationState::problem).isEmpty()) {
       showWait(

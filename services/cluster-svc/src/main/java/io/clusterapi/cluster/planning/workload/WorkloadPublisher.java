@@ -166,7 +166,7 @@ public final class WorkloadPublisher implements ClusterPlanner {
       return link.message();
     }
     return link.etcdInDoubt()
-        ? "the API server answers, but shows no renewal of the Lease kube-controller-manager"
+        ? "the API server answers, but the Lease kube-controller-manager is not being renewed"
         : "the API server answers";
   }
 
@@ -194,7 +194,7 @@ public final class WorkloadPublisher implements ClusterPlanner {
     info.putIfAbsent("kubeProxyVersion", "");
     return NodeObserved.newBuilder()
         .setMeta(meta(cluster, "Node", node.name(), node.uid(), node.createdAt(), node.labels()))
-        .setActs(acts(ClusterReason.NodeSeen, "the workload cluster reports it"))
+        .setActs(acts(ClusterReason.NodeSeen, "the workload cluster reports the Node"))
         .setProviderId(node.providerId())
         .setReady(status(node.ready().status()))
         .setReadyReason(node.ready().reason())

@@ -79,7 +79,7 @@ class DeletionRequestControllerTest {
 
     assertThat(isDeletedAfter(7200)).isFalse();
     assertThat(Progress.of(stored().getStatus()).message())
-        .contains("deleted at once", "kubectl delete deletionrequest r -n default");
+        .contains("deleted immediately", "kubectl delete deletionrequest r -n default");
     annotateRequest(Map.of());
     assertThat(isDeletedAfter(0)).isTrue();
   }

@@ -126,7 +126,7 @@ class FindingsTest {
     "v1.32.1, v1.28.9, md-x7k2q, Upgrade MachineDeployment md first",
     "v1.32.1 v1.33.0, v1.29.0, md-x7k2q, Passed",
     "v1.32.1 v1.33.0, v1.29.0, '', Upgrade or remove the Node",
-    "v1.33.0, v1.31.4, cp, Go through v1.32 first",
+    "v1.33.0, v1.31.4, cp, Upgrade to v1.32 first",
     "v1.30.0, v1.30.0, cp, Choose a later version"
   })
   void skewCountsTheWayAndTheNodesThatStay(
@@ -146,7 +146,7 @@ class FindingsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"v1.31.4, v1.29.0, and 2 are allowed", "v1.33.1, v1.33.1, Passed"})
+  @CsvSource({"v1.31.4, v1.29.0, but at most 2 are allowed", "v1.33.1, v1.33.1, Passed"})
   void aksAllowsLessSkewAndMayBeAhead(String running, String kubelet, String result) {
     assertThat(
             text(
@@ -268,7 +268,7 @@ class FindingsTest {
     assertThat(answer(field.failed(Subjects.IMAGE, "None", "Build it")))
         .contains(
             "Failed image: AWSMachineTemplate t, ami: None. Build it",
-            "KubeadmControlPlane cp: It goes to v1.32.1, but keeps the image ami-old",
+            "KubeadmControlPlane cp: It is upgraded to v1.32.1, but keeps the image ami-old",
             "an image for lost");
   }
 

@@ -216,7 +216,7 @@ class ResourceSetPlannerTest {
     assertThat(reason()).isEqualTo("WrongSecretType");
     assertThat(problem())
         .isEqualTo(
-            "Cluster c1: Secret cloud has type \"Opaque\", only " + SECRET_TYPE + " is applied");
+            "Cluster c1: Secret cloud has type \"Opaque\", expected " + SECRET_TYPE);
     assertThat(applied("cloud")).isFalse();
     world.source("Secret", "cloud", "digest-1", SECRET_TYPE);
     assertThat(world.reconcile().begun()).hasSize(1);

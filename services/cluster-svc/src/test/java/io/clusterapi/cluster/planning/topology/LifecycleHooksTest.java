@@ -56,7 +56,7 @@ class LifecycleHooksTest {
         first.get(1),
         new Answer(
             "",
-            "holds the Cluster: backup",
+            "is blocking the Cluster: backup",
             world.cluster.now().plusSeconds(5).toEpochMilli(),
             null));
     assertThat(world.reconcile().nextWake()).contains(world.cluster.now().plusSeconds(5));
@@ -66,7 +66,7 @@ class LifecycleHooksTest {
     assertThat(second).hasSize(2);
     assertThat(world.reason("TopologyReconciled")).isEqualTo("ClusterCreating");
     assertThat(world.message("TopologyReconciled"))
-        .isEqualTo("BeforeClusterCreate: the extension h.b holds the Cluster: backup");
+        .isEqualTo("BeforeClusterCreate: the extension h.b is blocking the Cluster: backup");
     assertThat(world.cluster().getSpec().controlPlaneRef).isNull();
     second.forEach(id -> answer(id, PASS));
     assertThat(world.reconcile().begun()).singleElement().asString().contains("apply-topology");
@@ -79,7 +79,7 @@ class LifecycleHooksTest {
     assertThat(create("")).isEmpty();
 
     assertThat(world.message("TopologyReconciled"))
-        .contains("ExtensionConfig a waits for the labels");
+        .contains("ExtensionConfig a cannot be matched until the labels");
   }
 
   @Test
