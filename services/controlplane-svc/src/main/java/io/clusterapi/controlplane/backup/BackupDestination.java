@@ -48,7 +48,7 @@ record BackupDestination(BackupSettings settings, Vertx vertx)
           requests,
           Optional.ofNullable(bucket.address().prefix));
     } catch (PemException e) {
-      throw bucket.ca().orElseThrow().failure("must contain certificates in PEM");
+      throw bucket.ca().orElseThrow().failure("must contain PEM certificates");
     }
   }
 }

@@ -151,13 +151,15 @@ final class BackupJob {
   private void check(BackupSession.Contents contents) {
     if (contents.entries() > mostEntries) {
       throw new BackupFailure(
-          "the plane has over %d objects and records, which is too many for the heap of controlplane-svc. Raise its memory limit, or capi.local.heap"
+          ("the management plane has over %d objects and records, which is too many for the"
+              + " heap of controlplane-svc. Raise its memory limit, or capi.local.heap")
               .formatted(mostEntries));
     }
     if (!contents.problems().isEmpty()) {
       throw new BackupFailure(
           contents.problems().get(0).lines().findFirst().orElseThrow()
-              + " Its provider must run, and use the database of the other services");
+              + " Its provider must be running, and must use the same database as the other"
+              + " services");
     }
   }
 
@@ -182,7 +184,7 @@ final class BackupJob {
   }
 
   private void noteUndeleted(IOException cause) {
-    undeleted = "old files are not deleted from " + settings.explain(cause);
+    undeleted = "cannot delete old backups from " + settings.explain(cause);
     LOG.warn(undeleted);
   }
 

@@ -107,7 +107,7 @@ final class BackupRepository {
     String recorded = new String(store.readStart(path(takenAt, CHECKSUM), CHECKSUM_LENGTH), UTF_8);
     boolean intact = ArchiveWriter.checksum(store.open(path(takenAt))).equals(recorded);
     if (!intact) {
-      LOG.warnf("the backup %s does not match its checksum, so it does not count", path(takenAt));
+      LOG.warnf("the backup %s does not match its checksum, so it is ignored", path(takenAt));
     }
     return intact;
   }

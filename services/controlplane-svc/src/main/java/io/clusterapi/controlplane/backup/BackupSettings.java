@@ -140,7 +140,7 @@ record BackupSettings(
     if (name.startsWith(PREFIX)
         && KEYS.stream().noneMatch(key -> withDots(key).equals(withDots(name)))) {
       throw new WrongSetting(
-          "There is no setting %s. The settings of backups are %s."
+          "There is no setting %s. The backup settings are %s."
               .formatted(name, String.join(", ", KEYS)));
     }
   }

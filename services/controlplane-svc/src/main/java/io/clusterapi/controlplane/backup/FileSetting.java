@@ -20,7 +20,7 @@ record FileSetting(String key, Path path) {
           "cannot be read (%s). Create the file, and let controlplane-svc read it"
               .formatted(PlainWords.of(e)));
     } catch (ManifestInvalid e) {
-      throw failure("is not text. Write it in UTF-8");
+      throw failure("is not valid text. Encode it in UTF-8");
     }
   }
 

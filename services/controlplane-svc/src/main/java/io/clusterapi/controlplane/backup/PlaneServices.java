@@ -138,14 +138,14 @@ class PlaneServices implements BackupJob.Plane {
         return Optional.empty();
       }
       if (!reply.ok()) {
-        throw failure(reply.body().path("message").asText("it answered " + reply.code()));
+        throw failure(reply.body().path("message").asText("it returned HTTP " + reply.code()));
       }
       return Optional.of(reply.body().path("result"));
     }
 
     @Override
     public RuntimeException tooOld() {
-      return failure("its release has no backups. Upgrade it");
+      return failure("its release does not support backups. Upgrade it");
     }
 
     private ServiceClient.Reply send(String step, byte[] body) {
@@ -161,7 +161,7 @@ class PlaneServices implements BackupJob.Plane {
             .toCompletableFuture()
             .get(STEP_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
       } catch (ExecutionException | TimeoutException e) {
-        throw failure(PlainWords.of(e) + ". Check that it runs");
+        throw failure(PlainWords.of(e) + ". Check that it is running");
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         throw new BackupFailure("the service is stopping");

@@ -31,7 +31,8 @@ final class InTreeCloudProviders {
     if (removed != null && KubeadmApi.parse(kubernetesVersion).getMinor() >= removed) {
       throw new BootstrapException(
           ("%s.nodeRegistration.kubeletExtraArgs: found cloud-provider %s, which is not supported since"
-                  + " Kubernetes v1.%d: set it to external, and install the cloud's controller manager")
+                  + " Kubernetes v1.%d: set it to external, and install the cloud controller"
+                  + " manager")
               .formatted(parent, provider, removed));
     }
   }

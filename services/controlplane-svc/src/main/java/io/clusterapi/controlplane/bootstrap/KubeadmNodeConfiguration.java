@@ -167,7 +167,8 @@ public final class KubeadmNodeConfiguration {
     if (hashes.isEmpty() && !Boolean.TRUE.equals(token.unsafeSkipCAVerification)) {
       // Upstream would join without verifying the server. Here every cluster has its hashes.
       throw new BootstrapException(
-          "joinConfiguration.discovery.bootstrapToken.caCertHashes: no hash is known, since the cluster has no certificate authority; "
+          "joinConfiguration.discovery.bootstrapToken.caCertHashes: no hash is known,"
+              + " since the cluster's CA is missing; "
               + "restore it, or set unsafeSkipCAVerification to join without verification");
     }
     Fields.put(target, "unsafeSkipCAVerification", token.unsafeSkipCAVerification);

@@ -90,7 +90,7 @@ final class UserFiles {
             absent.expression() + " has no value; the only variable is .controlPlane.version");
       }
       if (rendered.text().getBytes(StandardCharsets.UTF_8).length > MAX_RENDERED_BYTES) {
-        throw new BootstrapException(source + "the template writes more than 1 MiB; shorten it");
+        throw new BootstrapException(source + "the template produces more than 1 MiB; shorten it");
       }
       return rendered.text();
     } catch (TemplateFailure e) {

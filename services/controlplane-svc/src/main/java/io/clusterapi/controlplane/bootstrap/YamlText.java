@@ -68,7 +68,7 @@ final class YamlText {
     if (value.isNull()) {
       return scalar(Tag.NULL, "null", ScalarStyle.PLAIN);
     }
-    throw new IllegalArgumentException("No bootstrap data holds a " + value.getNodeType());
+    throw new IllegalArgumentException("Bootstrap data cannot contain a " + value.getNodeType());
   }
 
   private static Node key(String key) {

@@ -92,7 +92,7 @@ class RightsCall implements InternalCall {
       object.withObject("/metadata").retain("namespace", "name", "uid", "deletionTimestamp");
       return object.retain("kind", "metadata", "rules", "roleRef", "subjects");
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the store holds an object that is no JSON", e);
+      throw new IllegalStateException("a stored object is not valid JSON", e);
     }
   }
 }

@@ -81,7 +81,7 @@ public record CertificateAuthority(X509Certificate certificate, PrivateKey key) 
       return new CertificateAuthority(
           Signing.sign(builder, keys.getPrivate(), keys.getPublic()), keys.getPrivate());
     } catch (GeneralSecurityException | IOException e) {
-      throw new IllegalStateException("Cannot create the authority " + commonName, e);
+      throw new IllegalStateException("Cannot create the CA " + commonName, e);
     }
   }
 
@@ -92,7 +92,7 @@ public record CertificateAuthority(X509Certificate certificate, PrivateKey key) 
    */
   public static CertificateAuthority from(Credentials credentials) {
     if (!credentials.hasKey()) {
-      throw new PkiException("tls.key: missing, the authority's private key is needed to sign");
+      throw new PkiException("tls.key: missing, the CA's private key is needed to sign");
     }
     X509Certificate certificate;
     PrivateKey key;
@@ -107,7 +107,7 @@ public record CertificateAuthority(X509Certificate certificate, PrivateKey key) 
       throw new PkiException("tls.key: " + e.getMessage());
     }
     if (certificate.getBasicConstraints() < 0) {
-      throw new PkiException("tls.crt: the certificate is not an authority (CA:TRUE is missing)");
+      throw new PkiException("tls.crt: the certificate is not a CA certificate (CA:TRUE is missing)");
     }
     if (!KeyMatch.belongTogether(certificate.getPublicKey(), key)) {
       throw new PkiException("tls.key: does not belong to the certificate in tls.crt");

@@ -30,7 +30,7 @@ public enum CertificatePurpose {
       case CredentialRotationSpec.ETCD_CA -> ETCD_CA;
       case CredentialRotationSpec.FRONT_PROXY_CA -> FRONT_PROXY_CA;
       case CredentialRotationSpec.SERVICE_ACCOUNT_KEY -> SERVICE_ACCOUNT;
-      default -> throw new IllegalArgumentException(target + " is no target");
+      default -> throw new IllegalArgumentException(target + " is not a rotation target");
     };
   }
 

@@ -100,7 +100,7 @@ public record ClusterCertificates(Map<CertificatePurpose, Credentials> byPurpose
         throw new PkiException(
             "Secret <cluster>"
                 + purpose.secretName("")
-                + " is missing: with external etcd you supply it; create it with tls.crt"
+                + " is missing: with external etcd you must supply it; create it with tls.crt"
                 + (purpose == CertificatePurpose.ETCD_CA ? "" : " and tls.key"));
       }
       made.put(purpose, generate(purpose, settings, keys, now, random));

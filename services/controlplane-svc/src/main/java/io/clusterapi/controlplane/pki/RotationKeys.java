@@ -96,7 +96,7 @@ public record RotationKeys(Map<CertificatePurpose, Pair> byPurpose) {
       }
     }
     if (Pem.privateKey(next.key()).equals(Pem.privateKey(old.key()))) {
-      throw new PkiException("tls.key: is the key that the Cluster has");
+      throw new PkiException("tls.key: is the key that the Cluster already uses");
     }
   }
 

@@ -108,7 +108,7 @@ record S3Answer(int status, MultiMap headers, Buffer body) {
       return "check the server, its load and its free space";
     }
     return status == 401 || status == 403
-        ? "check the access key in spec.s3.secretName and its rights"
+        ? "check the access key in spec.s3.secretName and its permissions"
         : "check spec.s3 and the bucket";
   }
 }

@@ -121,7 +121,8 @@ public final class S3Connection implements AutoCloseable {
     InetAddress address = addresses[failures % addresses.length];
     if (!(proxied ? Stream.of(addresses) : Stream.of(address)).allMatch(allowed)) {
       throw new IOException(
-          "spec.s3.endpoint leads to a link-local address; name another server, or ask the operator to list it in capi.snapshots.endpoints");
+          "spec.s3.endpoint resolves to a link-local address; use another server, or ask"
+              + " an administrator to list it in capi.snapshots.endpoints");
     }
     if (!proxied) {
       options.setServer(SocketAddress.inetSocketAddress(request.port(), address.getHostAddress()));
@@ -149,13 +150,15 @@ public final class S3Connection implements AutoCloseable {
   /** The failure's own message may hold bytes that the server sent. */
   private static String explain(Throwable failure) {
     if (failure instanceof ProxyConnectException) {
-      return "the proxy did not connect to spec.s3.endpoint; ask the operator to check HTTPS_PROXY and NO_PROXY";
+      return
+          "the proxy did not connect to spec.s3.endpoint; ask an administrator to check"
+              + " HTTPS_PROXY and NO_PROXY";
     }
     if (failure instanceof SSLException) {
       return "TLS with spec.s3.endpoint failed; check its host name and spec.s3.caBundle";
     }
     if (failure instanceof OutboundClient.ResponseTooLarge) {
-      return "spec.s3.endpoint sent more than was asked for; check that it is an S3 server";
+      return "spec.s3.endpoint sent more data than was requested; check that it is an S3 server";
     }
     return "the connection to spec.s3.endpoint failed; check the address and the server";
   }

@@ -153,7 +153,7 @@ class CertificateAuthorityTest {
             "leaf", List.of(), KeyAlgorithm.ECDSA_P256.generate(RANDOM), NOW, RANDOM);
 
     assertThatThrownBy(() -> CertificateAuthority.from(leaf))
-        .hasMessageContaining("not an authority");
+        .hasMessageContaining("not a CA certificate");
   }
 
   @Test

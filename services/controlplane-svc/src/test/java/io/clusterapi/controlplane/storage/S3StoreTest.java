@@ -108,7 +108,7 @@ class S3StoreTest {
   void aTooLargeAnswerIsRefused() {
     S3Store store =
         serve(request -> request.response().end(Buffer.buffer(new byte[S3Connection.PIECE + 1])));
-    assertThatThrownBy(() -> store.open("a")).hasMessageContaining("more than was asked for");
+    assertThatThrownBy(() -> store.open("a")).hasMessageContaining("more data than was requested");
   }
 
   @Test

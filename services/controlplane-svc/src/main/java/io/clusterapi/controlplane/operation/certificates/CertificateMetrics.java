@@ -45,7 +45,7 @@ class CertificateMetrics implements WatchRequestListener {
 
   private Gauge register(ClusterKey cluster, String certificate, Instant end) {
     return Gauge.builder("capi.certificate.end.timestamp.seconds", end::getEpochSecond)
-        .description("When a certificate of the cluster ends")
+        .description("When a certificate of the cluster expires")
         .tags(
             "cluster_namespace",
             cluster.namespace(),

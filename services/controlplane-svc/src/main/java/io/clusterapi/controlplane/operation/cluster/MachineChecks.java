@@ -51,7 +51,7 @@ public final class MachineChecks {
                     ? Mapper.value(reply.body(), MachineCheck.Answer.class).obstacles().stream()
                         .findFirst()
                         .map(MachineChecks::describe)
-                    : Optional.of(new Problem(false, "cluster-svc answered " + reply.code())))
+                    : Optional.of(new Problem(false, "cluster-svc returned HTTP " + reply.code())))
         .onFailure()
         .recoverWithItem(Optional.of(new Problem(false, "cluster-svc does not answer")));
   }

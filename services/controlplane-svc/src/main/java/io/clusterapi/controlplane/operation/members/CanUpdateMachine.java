@@ -36,7 +36,7 @@ class CanUpdateMachine extends UpdaterOperation<InPlaceUpdates.Question> {
             .invoke(
                 controlPlane -> {
                   if (controlPlane.getMetadata().getGeneration() != request.generation()) {
-                    throw UpdaterClient.failure("the control plane has changed since the question");
+                    throw UpdaterClient.failure("the control plane changed during the in-place update check");
                   }
                 })
             .chain(
@@ -53,7 +53,9 @@ class CanUpdateMachine extends UpdaterOperation<InPlaceUpdates.Question> {
     ObjectNode host = stored.infrastructure();
     if (!template.kind.equals(host.path("kind").asText() + "Template")
         || stored.bootstrap().isEmpty()) {
-      throw new Clones.Unfit("the Machine refers to objects of other kinds");
+      throw new Clones.Unfit(
+          "the Machine's infrastructure or bootstrap kind differs from the control plane's"
+              + " template");
     }
     ObjectNode config = stored.bootstrap().get();
     ConfigsInQuestion specs =

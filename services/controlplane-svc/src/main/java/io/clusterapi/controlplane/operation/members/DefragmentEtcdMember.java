@@ -75,7 +75,7 @@ class DefragmentEtcdMember implements OperationHandler {
   /** A linearizable read on each member proves that the one before this has caught up. */
   private static void requireAllInSync(Etcd etcd, EtcdView view) {
     if (view.members().size() < Defragmentation.MIN_MEMBERS) {
-      throw OperationFailure.terminal("EtcdQuorumAtRisk", "etcd has too few members to spare one");
+      throw OperationFailure.terminal("EtcdQuorumAtRisk", "etcd has too few members to take one offline for defragmentation");
     }
     for (EtcdMember member : view.members()) {
       if (member.learner() || !etcd.view(List.of(member.name())).quorate()) {
@@ -92,7 +92,8 @@ class DefragmentEtcdMember implements OperationHandler {
         throw OperationFailure.terminal(
             "EtcdFull",
             ("etcd member %s still has %d MiB after its defragmentation, and its quota is %d MiB. "
-                    + "Delete keys with etcdctl, or raise quota-backend-bytes both on the hosts and in "
+                    + "Delete keys with etcdctl, or raise quota-backend-bytes both on the"
+                    + " instances and in "
                     + "spec.kubeadmConfigSpec.clusterConfiguration.etcd.local.extraArgs")
                 .formatted(member.getKey(), size >> 20, quota >> 20));
       }

@@ -42,7 +42,7 @@ class MoveEtcdLeader implements OperationHandler {
             .orElseThrow(
                 () ->
                     OperationFailure.terminal(
-                        "EtcdMemberNotFound", "etcd has no member of Node " + target));
+                        "EtcdMemberNotFound", "etcd has no member on Node " + target));
     etcd.moveLeader(nodes, member.id());
     return OperationResult.done();
   }

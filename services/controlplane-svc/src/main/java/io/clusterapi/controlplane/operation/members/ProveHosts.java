@@ -58,14 +58,15 @@ class ProveHosts implements HostAdopter {
           .visit(request, visit -> read(visit, snapshot))
           .ifNoItem()
           .after(LONGEST_VISIT)
-          .failWith(() -> new Refused("the cluster does not answer. Check the route to it"))
+          .failWith(() -> new Refused("the cluster does not respond. Check the network connection to it"))
           .await()
           .indefinitely()
           .judge(adoption, snapshot.views(MachineDesired.class))
           .examine(host -> AdoptedMembers.chooseTemplate(host, snapshot));
     } catch (OperationFailure failure) {
       return adoption.refuseAll(
-          "the backup's keys do not reach the cluster (%s). If they were rotated, use a newer backup"
+          ("cannot connect to the cluster with the backup's credentials (%s). If they were"
+              + " rotated, use a newer backup")
               .formatted(TextRedaction.redact(failure.getMessage())));
     } catch (Refused refusal) {
       return adoption.refuseAll(refusal.getMessage());
@@ -101,7 +102,7 @@ class ProveHosts implements HostAdopter {
                     .map(NodeObservation::name)
                     .toList());
     if (!view.quorate()) {
-      throw new Refused("etcd has no quorum. Repair the control plane's hosts");
+      throw new Refused("etcd has no quorum. Repair the control plane's instances");
     }
     return view.members();
   }
@@ -146,7 +147,8 @@ class ProveHosts implements HostAdopter {
       Visit visit, CertificatePurpose purpose, Predicate<Credentials> isCurrent) {
     if (!isCurrent.test(visit.credentials(purpose))) {
       throw new Refused(
-          "the cluster has a key that Secret %s lacks. Use a backup from after the rotation"
+          ("the cluster uses a key that is not in Secret %s. Use a backup taken after the"
+              + " credential rotation")
               .formatted(purpose.secretName(visit.request().cluster())));
     }
   }

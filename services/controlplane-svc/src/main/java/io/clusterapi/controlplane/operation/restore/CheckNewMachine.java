@@ -49,6 +49,6 @@ class CheckNewMachine implements OperationHandler {
     return attempt.attempt() < TRIES
         ? OperationFailure.transientProblem(problem.reason(), problem.message(), null)
         : OperationFailure.terminal(
-            problem.reason(), problem.message() + ". Restore again when it answers" + WAIVER);
+            problem.reason(), problem.message() + ". Retry the restore when it responds" + WAIVER);
   }
 }

@@ -44,6 +44,6 @@ class ConfirmControlPlaneGone implements OperationHandler {
       found = failure.getMessage();
     }
     throw OperationFailure.transientProblem(
-        "OldMemberAlive", found + "; switch off its host, which has no Machine", null);
+        "OldMemberAlive", found + "; shut down its instance, which no Machine manages", null);
   }
 }

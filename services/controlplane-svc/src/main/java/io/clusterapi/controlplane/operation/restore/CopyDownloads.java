@@ -87,7 +87,8 @@ class CopyDownloads {
                     "DownloadsOff",
                     "SnapshotStore "
                         + store
-                        + " is a folder, which no node can reach; ask the operator to set capi.restore.url"));
+                        + " is a folder store, which nodes cannot download from; ask an"
+                        + " administrator to set capi.restore.url"));
   }
 
   private void answer(HttpServerRequest request) {

@@ -86,7 +86,7 @@ class CopySnapshot implements OperationHandler {
             e ->
                 OperationFailure.terminal(
                     "CertificatesUnusable",
-                    e.getMessage() + "; delete it to get it back from the snapshot"))
+                    e.getMessage() + "; delete the Secret to restore it from the snapshot"))
         .flatMap(
             existing ->
                 stores.with(
@@ -139,7 +139,8 @@ class CopySnapshot implements OperationHandler {
         && Files.readString(hostAuthority).contains(authority.strip())) {
       throw OperationFailure.terminal(
           "ManagesItself",
-          "spec.clusterName: this management plane runs in that Cluster; move the Cluster to another plane first");
+          "spec.clusterName: this management plane runs in that Cluster; move the Cluster"
+              + " to another management plane first");
     }
   }
 
@@ -151,7 +152,7 @@ class CopySnapshot implements OperationHandler {
           Cipher.ENCRYPT_MODE, new SecretKeySpec(key, "AES"), new IvParameterSpec(new byte[16]));
       return cipher;
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this Java lacks AES in counter mode", e);
+      throw new IllegalStateException("this Java runtime lacks AES in counter mode", e);
     }
   }
 }

@@ -19,23 +19,25 @@ final class SnapshotFit {
     if (!source.alarms().isEmpty()) {
       throw refusal(
           "AlarmInSnapshot",
-          "holds an alarm of etcd, which would refuse kubeadm's writes; name an older one");
+          "contains an etcd alarm, so etcd would reject kubeadm's writes; choose an older"
+              + " snapshot");
     }
     int ahead =
         Versions.of(version).getMinor() - Versions.of(source.kubernetesVersion()).getMinor();
     if (ahead < 0 || ahead > 1) {
       throw refusal(
           "VersionMismatch",
-          "is of Kubernetes %s and the control plane of %s; name one of the same minor version or the one before%s"
+          ("is from Kubernetes %s, but the control plane has %s; choose a snapshot from the"
+              + " same or the previous minor version%s")
               .formatted(
                   source.kubernetesVersion(),
                   version,
-                  ahead > 1 ? ", or go back to its version with clusterctl upgrade undo" : ""));
+                  ahead > 1 ? ", or roll back to its version with clusterctl upgrade undo" : ""));
     }
     if (Versions.of(source.etcdVersion()).isLowerThan(OLDEST_ETCD)) {
       throw refusal(
           "VersionMismatch",
-          "is of etcd %s, and a restore needs %s; decrypt it and restore it by hand"
+          "is from etcd %s, but a restore needs %s or newer; decrypt it and restore it manually"
               .formatted(source.etcdVersion(), OLDEST_ETCD));
     }
   }
@@ -44,13 +46,16 @@ final class SnapshotFit {
     if (isRecovery(request) && !owner.equals(request.text("originalClusterUID"))) {
       throw refusal(
           "ForeignSnapshot",
-          "is of the Cluster with the UID %s, and spec.originalClusterUID names another; correct one of them"
+          ("is from the Cluster with UID %s, but spec.originalClusterUID names another;"
+              + " correct one of them")
               .formatted(owner));
     }
     if (!isRecovery(request) && !owner.equals(request.text("clusterUID"))) {
       throw refusal(
           "ForeignSnapshot",
-          ("is of another Cluster; name one of this Cluster. If that Cluster is lost and this one shall"
+          (
+              "is from another Cluster; choose one from this Cluster. If that Cluster is"
+                  + " lost and this one should"
                   + " take its place, set spec.originalClusterUID (--original-uid %s)")
               .formatted(owner));
     }

@@ -35,9 +35,11 @@ record SnapshotKeys(Request request, ClusterCertificates existing, SnapshotManif
         throw SnapshotFit.refusal(
             "AuthoritiesDiffer",
             SnapshotFit.isRecovery(request)
-                ? "has another key than Secret %s, which you supplied or are rotating; delete your Secret, or end the rotation"
+                ? ("has a different key than Secret %s, which you supplied or are rotating;"
+                    + " delete your Secret, or finish the rotation")
                     .formatted(secret)
-                : "has another key than Secret %s; name a newer one, or delete that Secret if it is wrong"
+                : ("has a different key than Secret %s; choose a newer snapshot, or delete"
+                    + " that Secret if it is wrong")
                     .formatted(secret));
       }
     }
@@ -57,7 +59,9 @@ record SnapshotKeys(Request request, ClusterCertificates existing, SnapshotManif
         && !request.json().path("allowRetiredKeys").asBoolean()) {
       throw SnapshotFit.refusal(
           "RetiredKey",
-          ("would give the lost Secret %s a key that a rotation has retired; put that Secret back, or name"
+          (
+              "would restore the missing Secret %s with a key that a rotation has retired;"
+                  + " put that Secret back, or choose"
                   + " a snapshot from after the rotation. With spec.allowRetiredKeys (--allow-retired-keys),"
                   + " retired credentials work again, and you must replace the workers")
               .formatted(purpose.secretName(manifest.cluster())));

@@ -100,7 +100,8 @@ class SucceedOriginal implements OperationHandler {
     for (String endpoint : listEndpoints(request, source)) {
       if ((takesKeys || !isOwn(endpoint, authority, own)) && probe.answers(endpoint, authority)) {
         String message =
-            "spec.originalClusterUID: an API server with that Cluster's authority still answers at %s; switch off its hosts and its management plane"
+            ("spec.originalClusterUID: an API server with that Cluster's CA still answers"
+                + " at %s; shut down its instances and its management plane")
                 .formatted(endpoint);
         throw takesKeys
             ? OperationFailure.transientProblem("OriginalAlive", message, null)
@@ -110,8 +111,11 @@ class SucceedOriginal implements OperationHandler {
     if (Instant.parse(source.takenAt()).isAfter(Instant.parse(request.text("declaredAt")))) {
       throw OperationFailure.terminal(
           "OriginalAlive",
-          ("spec.originalClusterUID: that Cluster stored a snapshot at %s, after this one was declared;"
-                  + " switch off its hosts and its management plane, then delete this Cluster and declare it again")
+          (
+              "spec.originalClusterUID: that Cluster stored a snapshot at %s, after this"
+                  + " Cluster was created;"
+                  + " shut down its instances and its management plane, then delete this Cluster"
+                  + " and create it again")
               .formatted(source.takenAt()));
     }
     SnapshotKeys saved = new SnapshotKeys(request, own.certificates(), newest);
@@ -158,7 +162,9 @@ class SucceedOriginal implements OperationHandler {
     if (endpoints.isEmpty()) {
       throw OperationFailure.terminal(
           "OriginalEndpointUnknown",
-          "spec.originalEndpoint: the snapshot does not name its Cluster's endpoint, which must be silent; name it (--original-endpoint HOST:PORT)");
+          "spec.originalEndpoint: the snapshot does not record its Cluster's endpoint,"
+              + " which is needed to verify that the Cluster is down; specify it"
+              + " (--original-endpoint HOST:PORT)");
     }
     return endpoints;
   }

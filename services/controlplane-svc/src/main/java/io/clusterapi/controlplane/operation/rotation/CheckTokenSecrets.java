@@ -45,7 +45,8 @@ class CheckTokenSecrets implements OperationHandler {
     if (!old.isEmpty()) {
       throw OperationFailure.transientProblem(
           "OldTokenSecrets",
-          "the tokens in %s would end with their key; create these Secrets again, or set spec.ignoreTokenSecrets"
+          ("the tokens in %s would become invalid when the old signing key is retired;"
+              + " recreate these Secrets, or set spec.ignoreTokenSecrets")
               .formatted(String.join(", ", old)),
           null);
     }

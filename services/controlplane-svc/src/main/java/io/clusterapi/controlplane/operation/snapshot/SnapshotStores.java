@@ -204,7 +204,8 @@ public class SnapshotStores {
           root.orElseThrow(
               () ->
                   unusable(
-                      "spec.folder needs the setting capi.snapshots.folder; ask the operator, or use spec.s3"));
+                      "spec.folder needs the setting capi.snapshots.folder; ask an"
+                          + " administrator to set it, or use spec.s3"));
       return new FolderStore(Path.of(below, spec.folder.name));
     }
 
@@ -212,7 +213,8 @@ public class SnapshotStores {
       SnapshotStoreSpec.S3 s3 = spec.s3;
       if (!endpoints.allows(s3.endpoint)) {
         throw unusable(
-            "spec.s3.endpoint is not in the setting capi.snapshots.endpoints; ask the operator");
+            "spec.s3.endpoint is not in the setting capi.snapshots.endpoints; ask an"
+                + " administrator to add it");
       }
       String id = entry("spec.s3", s3.secretName, "accessKeyID");
       // It goes into a header, and the HTTP client's refusal would quote it.
@@ -232,7 +234,7 @@ public class SnapshotStores {
             requests,
             Optional.ofNullable(s3.prefix));
       } catch (PemException e) {
-        throw unusable("spec.s3.caBundle must be certificates in PEM");
+        throw unusable("spec.s3.caBundle must contain PEM certificates");
       }
     }
 
@@ -245,7 +247,7 @@ public class SnapshotStores {
       return ClusterSecrets.value(Mapper.fromTree(secrets.get(secret).object(), Secret.class), key)
           .map(String::strip)
           .filter(value -> !value.isEmpty())
-          .orElseThrow(() -> unusable(subject + " lacks the entry " + key + "; add it"));
+          .orElseThrow(() -> unusable(subject + " has no key " + key + "; add it"));
     }
 
     private OperationFailure unusable(String problem) {

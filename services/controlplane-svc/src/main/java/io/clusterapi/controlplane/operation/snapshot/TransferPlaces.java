@@ -74,7 +74,7 @@ public final class TransferPlaces {
             .anyMatch(namespace::equals);
     if (!hasTurn) {
       throw OperationFailure.throttled(
-          SnapshotReason.Queued.name(), "waiting for other transfers to end", null);
+          SnapshotReason.Queued.name(), "waiting for other snapshot transfers to finish", null);
     }
     line.remove(namespace);
     holders.add(namespace);

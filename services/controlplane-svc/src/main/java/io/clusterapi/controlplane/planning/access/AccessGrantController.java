@@ -84,7 +84,7 @@ public final class AccessGrantController implements Controller<AccessGrant> {
               grant,
               new Note(
                   Act.AccessEnded,
-                  isSigned(grant) ? "its certificate has ended" : "it got no certificate")));
+                  isSigned(grant) ? "its certificate has expired" : "no certificate was issued for it")));
     }
     return scope.build();
   }
@@ -125,13 +125,14 @@ public final class AccessGrantController implements Controller<AccessGrant> {
     if (controlPlane != null && !controlPlane.getKind().equals("KubeadmControlPlane")) {
       return refuse(
           "NotSupported",
-          "spec.clusterName: the %s of Cluster %s keeps its authority to itself; use its provider's way to sign in"
+          ("spec.clusterName: the %s of Cluster %s does not expose its CA key; use its"
+              + " provider's authentication instead")
               .formatted(controlPlane.getKind(), name));
     }
     if (!KnownCluster.of(snapshot).orElseThrow().initialized()) {
       return refuse(
           "ClusterNotReady",
-          "Cluster " + name + " has no control plane yet; try again when it has");
+          "Cluster " + name + " has no control plane yet; try again when it has one");
     }
     long held =
         snapshot.all(AccessGrant.class).stream()
@@ -145,7 +146,7 @@ public final class AccessGrantController implements Controller<AccessGrant> {
         ? Optional.empty()
         : refuse(
             "TooManyGrants",
-            "You have %d AccessGrants for Cluster %s; wait until one ends, or delete one"
+            "You have %d AccessGrants for Cluster %s; wait until one expires, or delete one"
                 .formatted(held, name));
   }
 

@@ -67,7 +67,7 @@ public final class HostProofs {
             host -> {
               if (!names.add(host.name())) {
                 throw new Refused(
-                    "another host has the name of its Machine. Remove one of the two");
+                    "another instance has the same Machine name. Remove one of the two");
               }
               return host;
             });
@@ -88,7 +88,8 @@ public final class HostProofs {
     if (members.isPresent() && node.controlPlane() != votes(node)) {
       throw new Refused(
           node.controlPlane()
-              ? "Node %s has no voting etcd member. Unless it is joining, remove the host and the Node"
+              ? ("Node %s has no voting etcd member. Unless it is joining, remove the"
+                  + " instance and the Node")
                   .formatted(node.name())
               : "Node %s has an etcd member, but lacks the label %s. Wait until it has joined"
                   .formatted(node.name(), NodeObservation.CONTROL_PLANE_LABEL));

@@ -196,7 +196,7 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
               + Metadata.annotations(config).get(Labels.CLONED_FROM_NAME)
               + " does not exist in namespace "
               + snapshot.namespace()
-              + "; create it to have it cloned");
+              + "; create it so that it can be cloned");
       // The template's arrival wakes this plan. The deadline covers a read that just missed it,
       // because a namespace's shared objects are reconciled apart from this cluster.
       scope.wakeAfter(TEMPLATE_RECHECK);
@@ -299,7 +299,7 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
       return Optional.of("Waiting for the cluster's certificates");
     }
     if (scope.version().isEmpty()) {
-      return Optional.of("Waiting for a Machine with spec.version to refer to it");
+      return Optional.of("Waiting for a Machine with spec.version to refer to this KubeadmConfig");
     }
     return Optional.empty();
   }
@@ -366,7 +366,7 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
             ControlPlaneReason.BootstrapDataRendered,
             role == BootstrapScope.Role.INIT
                 ? "the machine initializes the cluster"
-                : "the machine joins");
+                : "the machine joins the cluster");
     existing.ifPresentOrElse(
         stored -> {
           secret.getMetadata().setUid(Metadata.uid(stored));

@@ -191,7 +191,7 @@ final class PoolConfig {
               .toString(),
           Note.of(
               ControlPlaneReason.CreatingBootstrapToken,
-              "a bootstrap token of %d hours lets the pool's instances join",
+              "a bootstrap token valid for %d hours lets the pool's instances join",
               TOKEN_LIFE.toHours()));
     }
     if (scope.memory().tokenMadeAt() != 0
@@ -218,7 +218,7 @@ final class PoolConfig {
                         secret,
                         Note.of(
                             ControlPlaneReason.BootstrapDataRendered,
-                            "Secret %s replaces it",
+                            "Secret %s replaces this bootstrap data",
                             current))));
   }
 

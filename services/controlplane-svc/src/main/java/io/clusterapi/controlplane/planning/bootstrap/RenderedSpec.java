@@ -36,7 +36,7 @@ final class RenderedSpec {
                 throw new PkiException(
                     "Secret "
                         + Metadata.name(secret)
-                        + " holds no spec of a KubeadmConfig; delete it");
+                        + " does not contain a KubeadmConfig spec; delete it");
               }
             });
   }
@@ -61,7 +61,7 @@ final class RenderedSpec {
             secret,
             new Note(
                 ControlPlaneReason.BootstrapDataRendered,
-                "new instances get this spec while a later one is held")));
+                "saving the spec that new instances use while a later change is held")));
     return Optional.of(name);
   }
 

@@ -128,7 +128,7 @@ public final class TokenUpkeep {
                 first
                     ? ControlPlaneReason.CreatingBootstrapToken
                     : ControlPlaneReason.RefreshingBootstrapToken,
-                "a bootstrap token of %d minutes lets the machine join",
+                "a bootstrap token valid for %d minutes lets the machine join",
                 LIFE.toMinutes()));
   }
 }

@@ -129,9 +129,9 @@ public final class Certificates {
             false,
             "Secret "
                 + purpose.secretName(cluster)
-                + " must hold tls.crt"
+                + " must contain tls.crt"
                 + (purpose == CertificatePurpose.ETCD_CA && external ? "" : " and tls.key")
-                + "; you supply this Secret");
+                + "; this Secret is user-supplied, so it is not generated");
       }
     }
     if (ended) {

@@ -113,7 +113,7 @@ public final class SecretAdoption {
             next,
             Note.of(
                 ControlPlaneReason.Adopted,
-                "%s %s uses it",
+                "%s %s uses this Secret",
                 owner.getKind(),
                 Metadata.name(owner))));
   }

@@ -45,7 +45,7 @@ public final class Requests {
     try {
       return Mapper.json().readTree(result);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the result of an operation is no JSON", e);
+      throw new IllegalStateException("the result of an operation is not valid JSON", e);
     }
   }
 }

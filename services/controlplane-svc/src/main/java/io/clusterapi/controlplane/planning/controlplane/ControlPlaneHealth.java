@@ -67,7 +67,7 @@ final class ControlPlaneHealth {
       }
       if (etcd.isFull()) {
         problems.add(
-            "etcd is full and refuses writes: "
+            "etcd is full and rejects writes: "
                 + Defragmentation.problem(scope)
                     .orElse("its members are being compacted and defragmented"));
       }
@@ -112,7 +112,7 @@ final class ControlPlaneHealth {
   String describeLoss() {
     String restore = Metadata.annotations(scope.object()).get(EtcdRestore.IN_PROGRESS);
     if (restore != null) {
-      return "EtcdRestore " + restore + " replaces the control plane";
+      return "EtcdRestore " + restore + " is replacing the control plane";
     }
     return scope.stackedEtcd()
         ? "%s, and etcd with them. Restore a snapshot: clusterctl snapshot restore %s -n %s"

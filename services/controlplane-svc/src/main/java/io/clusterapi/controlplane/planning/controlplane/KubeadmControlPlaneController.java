@@ -169,7 +169,7 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
     SnapshotSchedules.plan(scope);
     explainHold(scope);
     if (!scope.adoption().isDone()) {
-      scope.block("control-plane Machines without a controller are adopted first");
+      scope.block("control-plane Machines without a controller must be adopted first");
       MemberRemoval.cancel(scope);
       return;
     }
@@ -184,7 +184,7 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
       MemberRemoval.plan(scope);
     }
     if (Remediation.plan(scope)) {
-      scope.block("an unhealthy Machine is replaced first");
+      scope.block("an unhealthy Machine must be replaced first");
     } else if (strays.problem().isEmpty()) {
       Scaling.plan(certificates.complete(), scope);
     }
@@ -200,7 +200,8 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
       scope
           .upgradeHolds()
           .add(
-              "spec.version is %s, but a Machine of %s has joined, and %s. Set %s again, or run: clusterctl upgrade undo %s -n %s"
+              ("spec.version is %s, but a Machine with version %s has joined, and %s. Set"
+                  + " %s again, or run: clusterctl upgrade undo %s -n %s")
                   .formatted(
                       scope.object().getSpec().version,
                       running,

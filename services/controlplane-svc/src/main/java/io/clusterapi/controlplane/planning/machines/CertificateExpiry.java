@@ -193,7 +193,7 @@ public final class CertificateExpiry {
         request.toString(),
         Note.of(
             ControlPlaneReason.ReadingCertificate,
-            "reading when the certificates on Node %s end",
+            "reading when the certificates on Node %s expire",
             machine.nodeName()));
   }
 
@@ -205,7 +205,7 @@ public final class CertificateExpiry {
           new Effect.Update(
               next,
               Note.of(
-                  ControlPlaneReason.ReadingCertificate, "its certificates end at %s", expiry)));
+                  ControlPlaneReason.ReadingCertificate, "its certificates expire at %s", expiry)));
     }
   }
 

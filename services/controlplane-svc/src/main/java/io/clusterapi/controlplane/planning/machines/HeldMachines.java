@@ -119,7 +119,7 @@ public final class HeldMachines {
             || scope.machines().stream()
                 .noneMatch(other -> !other.name().equals(machine.name()) && votes(other, scope));
     String message =
-        (last ? "The cluster would end with this Machine" : "etcd's quorum needs this Machine")
+        (last ? "Deleting this Machine would destroy the cluster" : "etcd's quorum needs this Machine")
             + ", so it stays until its replacement has joined."
             + advice(machine, scope)
             + "\n"
@@ -131,7 +131,7 @@ public final class HeldMachines {
   private static String advice(ControlPlaneMachine machine, ControlPlaneScope scope) {
     EtcdObservation etcd = scope.memory().etcd();
     if (!scope.connected() || !votes(machine, scope) || (etcd != null && !etcd.quorate())) {
-      return " No Machine can join while the control plane is down. Repair its hosts"
+      return " No Machine can join while the control plane is down. Repair its instances"
           + (scope.stackedEtcd() ? ", restore a snapshot with an EtcdRestore," : "")
           + " or delete the Cluster. To give up this Machine and its data, remove its annotation "
           + Labels.KCP_HOOK;

@@ -163,7 +163,7 @@ public final class MachineHealth {
     }
     Optional<Member> member = etcd.member(machine.nodeName());
     if (member.isEmpty()) {
-      return unhealthyMember("etcd has no member of Node " + machine.nodeName());
+      return unhealthyMember("etcd has no member on Node " + machine.nodeName());
     }
     if (member.get().learner()) {
       return unhealthyMember("The etcd member is a learner and waits for its promotion");

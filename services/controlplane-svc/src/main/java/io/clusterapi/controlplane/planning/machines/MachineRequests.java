@@ -166,7 +166,7 @@ public final class MachineRequests {
     ControlPlaneMemory memory = scope.memory();
     Note because =
         new Note(
-            ControlPlaneReason.Requested, "sent again, since the first request has had no effect");
+            ControlPlaneReason.Requested, "resending the request, because the first one had no effect");
     List<Effect> unanswered = new ArrayList<>();
     for (ControlPlaneMachine machine : scope.machines()) {
       if (machine.pending()) {

@@ -66,7 +66,7 @@ public final class ScalingChecks {
       Optional<EtcdObservation> etcd, ControlPlaneScope scope) {
     List<String> blockers = commonBlockers(scope);
     if (scope.machines().stream().noneMatch(scope::serves)) {
-      blockers.add("no Machine has healthy control plane components that another could join");
+      blockers.add("no Machine has healthy control plane components for a new Machine to join");
     }
     if (scope.stackedEtcd() && etcd.isEmpty() && blockers.isEmpty()) {
       blockers.add(NO_MEMBERS);

@@ -117,7 +117,7 @@ public final class EtcdWatch {
       observe.begin(
           key,
           request(purpose, scope),
-          Note.of(ControlPlaneReason.ObservingEtcd, "listing the members of etcd"));
+          Note.of(ControlPlaneReason.ObservingEtcd, "listing the etcd members"));
     }
   }
 

@@ -176,7 +176,7 @@ public final class MemberRemoval {
         request.toString(),
         Note.of(
             ControlPlaneReason.RemovingEtcdMember,
-            "etcd member %s goes with Machine %s",
+            "removing etcd member %s, because Machine %s is being deleted",
             machine.nodeName(),
             machine.name()));
     scope.block(removingMessage(machine));
@@ -190,7 +190,7 @@ public final class MemberRemoval {
       return;
     }
     scope.wakeAt(until.get());
-    scope.block("Machine " + machine.name() + " stays until its host cannot join etcd any more");
+    scope.block("Machine " + machine.name() + " stays until its instance can no longer join etcd");
   }
 
   private static Optional<String> blocksRemoving(
@@ -206,7 +206,7 @@ public final class MemberRemoval {
     MachineRequests.removeHook(
         machine,
         Note.of(
-            ControlPlaneReason.RemovingHook, "Machine %s may go on: %s", machine.name(), reason),
+            ControlPlaneReason.RemovingHook, "the deletion of Machine %s can continue: %s", machine.name(), reason),
         scope);
   }
 }

@@ -96,7 +96,7 @@ public final class Remediation {
       if (!EtcdLeadership.ensureMovedOff(machine, etcd, true, scope)) {
         reportObjection(
             machine,
-            Objection.deferred("Waiting until another etcd member leads the cluster"),
+            Objection.deferred("Waiting until another etcd member is the leader"),
             scope);
         return true;
       }
@@ -216,7 +216,7 @@ public final class Remediation {
           Objection.deferred(
               "Waiting until the replacement of Machine "
                   + inProgress(scope).map(RemediationData::machine).orElse("")
-                  + " was made"));
+                  + " has been created"));
     }
     return ScalingChecks.findPendingVersion(scope)
         .map(version -> Objection.deferred("Waiting for the topology's upgrade to " + version))
@@ -285,7 +285,7 @@ public final class Remediation {
     if (machines.size() <= 1) {
       return Optional.of(
           Objection.refused(
-              "It is the only control-plane Machine, and the cluster's data would go with it"));
+              "It is the only control-plane Machine, and the cluster's data would be lost with it"));
     }
     Optional<ControlPlaneMachine> deleting = machines.stream().filter(scope::isLeaving).findFirst();
     if (deleting.isPresent()) {
@@ -308,7 +308,7 @@ public final class Remediation {
   private static Optional<Objection> successorObjection(
       ControlPlaneMachine machine, ControlPlaneScope scope) {
     return SuccessorCheck.plan(machine, ControlPlaneReason.Remediating, scope)
-        .map(check -> Objection.deferred("It still serves, so the control plane is " + check));
+        .map(check -> Objection.deferred("It is still serving, so the control plane is first " + check));
   }
 
   /**

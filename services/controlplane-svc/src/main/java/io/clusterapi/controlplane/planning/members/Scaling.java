@@ -73,9 +73,9 @@ public final class Scaling {
     } else if (scope.machines().isEmpty()) {
       init(scope);
     } else if (SupersededMachines.deleteFailed(scope)) {
-      scope.block("a Machine that could not start is replaced first");
+      scope.block("a Machine that could not start must be replaced first");
     } else if (InPlaceUpdates.isUnderWay(scope)) {
-      scope.block("waiting for the update in place of a Machine");
+      scope.block("waiting for the in-place update of a Machine");
     } else if (scope.initialized()) {
       scale(scope);
     }
@@ -213,7 +213,7 @@ public final class Scaling {
         scope.upToDate().test(victim)
             ? Note.of(
                 ControlPlaneReason.ScalingDown,
-                "%d Machines exist, %d wanted",
+                "%d Machines exist, %d desired",
                 scope.machines().size(),
                 ControlPlaneSpecs.replicas(scope.object()))
             : Note.of(

@@ -60,7 +60,7 @@ public final class SuccessorCheck {
   }
 
   private static String describeWaiver(ControlPlaneScope scope) {
-    return ". To go on without this check: kubectl annotate cluster %s -n %s --overwrite %s=image"
+    return ". To continue without this check: kubectl annotate cluster %s -n %s --overwrite %s=image"
         .formatted(scope.cluster().name(), scope.cluster().namespace(), PreflightWaiver.ANNOTATION);
   }
 }

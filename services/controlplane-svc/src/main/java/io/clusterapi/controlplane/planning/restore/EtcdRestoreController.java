@@ -218,7 +218,7 @@ public final class EtcdRestoreController implements Controller<EtcdRestore> {
               copying.state().flatMap(OperationState::result).orElseThrow(),
               RestoreMemory.Copy.class);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the result of " + copying.type() + " is no JSON", e);
+      throw new IllegalStateException("the result of " + copying.type() + " is not valid JSON", e);
     }
   }
 
@@ -233,7 +233,7 @@ public final class EtcdRestoreController implements Controller<EtcdRestore> {
     if (!left.isEmpty()) {
       silence.forget();
       scope.reportWaiting(
-          "Waiting until these Machines and their hosts are gone: " + String.join(", ", left));
+          "Waiting until these Machines and their instances are gone: " + String.join(", ", left));
     } else if (ensureCopy(scope)
         && scope.run(silence, scope.request(), "Making sure that no old API server answers")
         && Recovery.takeKeys(scope)) {
@@ -250,7 +250,7 @@ public final class EtcdRestoreController implements Controller<EtcdRestore> {
     }
     if (machine.isEmpty() || machine.get().deleting()) {
       scope.remember(scope.memory().withMachine(null));
-      scope.enter(Phase.RemovingMachines, "Machine " + name + " was deleted; another one will try");
+      scope.enter(Phase.RemovingMachines, "Machine " + name + " was deleted; retrying with a new Machine");
       return;
     }
     scope.remember(scope.memory().withMachine(name));
@@ -306,7 +306,7 @@ public final class EtcdRestoreController implements Controller<EtcdRestore> {
       return found;
     }
     return found
-        + ". This takes too long: read the Machine's boot log, remove the cause, and delete the"
+        + ". This is taking too long: read the Machine's boot log, fix the cause, and delete the"
         + " Machine";
   }
 

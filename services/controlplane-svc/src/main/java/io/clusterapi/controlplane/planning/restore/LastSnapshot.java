@@ -54,7 +54,7 @@ final class LastSnapshot {
       giveUp(scope, taken, obstacle.get());
       return true;
     }
-    String act = "Saving the present state in EtcdSnapshot " + name;
+    String act = "Saving the current state in EtcdSnapshot " + name;
     if (taken.isEmpty()) {
       scope.effect(new Effect.Create(build(scope, name), new Note(Phase.Checking, act)));
     }
@@ -70,7 +70,7 @@ final class LastSnapshot {
       return ". EtcdSnapshot " + name + " holds the earlier state";
     }
     String why = scope.memory().whyUnsaved();
-    return why == null ? "" : ". No last snapshot was taken: " + why;
+    return why == null ? "" : ". No snapshot of the earlier state was taken: " + why;
   }
 
   private static Optional<String> findObstacle(RestoreScope scope, Instant deadline) {

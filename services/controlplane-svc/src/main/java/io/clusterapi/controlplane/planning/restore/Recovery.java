@@ -45,7 +45,7 @@ final class Recovery {
    * since nobody could reach them afterwards. Returns whether that is done.
    */
   static boolean takeKeys(RestoreScope scope) {
-    return run(true, "Taking over the keys of the original Cluster", scope);
+    return run(true, "Taking over the certificates and credentials of the original Cluster", scope);
   }
 
   private static boolean run(boolean takesKeys, String act, RestoreScope scope) {
@@ -130,7 +130,8 @@ final class Recovery {
       }
     }
     return Optional.of(
-        ". It has the original's keys; fetch its kubeconfig again. New workers replace the present ones"
+        ". It now has the original Cluster's credentials; fetch its kubeconfig again. New"
+            + " workers replace the current ones"
             + (alone.isEmpty()
                 ? ""
                 : ". Delete these stand-alone Machines, and create them again: "

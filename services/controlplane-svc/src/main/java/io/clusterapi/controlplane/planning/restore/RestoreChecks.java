@@ -35,7 +35,7 @@ final class RestoreChecks {
           "NotSupported",
           "spec.clusterName: Cluster "
               + spec.clusterName
-              + " has no KubeadmControlPlane, or that is being deleted");
+              + " has no KubeadmControlPlane, or it is being deleted");
     }
     return Restores.findRunning(scope.cluster(), scope.snapshot())
         .filter(running -> Restores.BY_AGE.compare(running, scope.object()) > 0)
@@ -59,7 +59,7 @@ final class RestoreChecks {
     if (!scope.obstacles().admit(Activity.Restore)) {
       return problem(
           "Paused",
-          "The Cluster, its control plane or the EtcdRestore is paused; end the pause first");
+          "The Cluster, its control plane or the EtcdRestore is paused; resume it first");
     }
     if (ControlPlaneSpecs.externalEtcd(controlPlane)) {
       return problem(
@@ -67,7 +67,7 @@ final class RestoreChecks {
     }
     if (!MachineConfigs.canInitialize(controlPlane.getSpec().kubeadmConfigSpec)) {
       return problem(
-          "NotSupported", subject + " can only join; add spec.kubeadmConfigSpec.initConfiguration");
+          "NotSupported", subject + " cannot initialize a cluster; add spec.kubeadmConfigSpec.initConfiguration");
     }
     if (!scope.unownedMachines().isEmpty()) {
       return problem(
@@ -91,7 +91,9 @@ final class RestoreChecks {
     }
     return problem(
         "Protected",
-        ("Cluster %s is protected, and a restore would delete its control-plane hosts. Remove its"
+        (
+            "Cluster %s is protected, and a restore would delete its control-plane"
+                + " instances. Remove its"
                 + " annotation %s, restore again, and then put the annotation back")
             .formatted(scope.cluster().name(), Protection.ANNOTATION));
   }

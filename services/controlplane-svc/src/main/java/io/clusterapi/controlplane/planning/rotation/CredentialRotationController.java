@@ -102,7 +102,7 @@ public final class CredentialRotationController implements Controller<Credential
         .or(() -> RotationChecks.findUnsettled(scope))
         .ifPresentOrElse(
             scope::reportWaiting,
-            () -> scope.enter(Phase.Trust, "The Cluster begins to trust new credentials too"));
+            () -> scope.enter(Phase.Trust, "The Cluster starts trusting the new credentials in addition to the old ones"));
   }
 
   private static void bind(RotationScope scope) {
@@ -167,14 +167,15 @@ public final class CredentialRotationController implements Controller<Credential
   private static void repair(String secret, RotationScope scope) {
     if (scope.findSecret(secret).isEmpty()) {
       scope.enter(
-          scope.memory().phase(), "The phase begins again, since Secret " + secret + " is gone");
+          scope.memory().phase(), "Restarting the phase, because Secret " + secret + " is gone");
       return;
     }
     scope.remember(scope.memory().withSince(null).withStep(Step.Clients));
     scope.report(
         Progress.stalled(
             "SecretChanged",
-            "Another writer has changed Secret %s. Stop that writer and delete the Secret: the rotation then writes it again"
+            ("Another client has changed Secret %s. Stop that client and delete the Secret:"
+                + " the rotation then writes it again")
                 .formatted(secret)));
   }
 
@@ -184,7 +185,8 @@ public final class CredentialRotationController implements Controller<Credential
       case Trust -> {
         if (goal.equals(CredentialRotationSpec.TRUST)) {
           awaitWord(
-              "The Cluster trusts both credentials. Fetch its kubeconfig again, and then set spec.advanceTo to Switch",
+              "The Cluster trusts both the old and the new credentials. Fetch its"
+                  + " kubeconfig again, and then set spec.advanceTo to Switch",
               scope);
         } else {
           scope.enter(Phase.Switch, "The Cluster signs with the new keys");
@@ -205,7 +207,7 @@ public final class CredentialRotationController implements Controller<Credential
         }
       }
       case Retire ->
-          RotationSteps.end(Phase.Completed, "The Cluster refuses the old credentials", scope);
+          RotationSteps.end(Phase.Completed, "The Cluster rejects the old credentials", scope);
       default -> RotationSteps.end(Phase.Undone, "The Cluster has only its old credentials", scope);
     }
   }
@@ -234,7 +236,7 @@ public final class CredentialRotationController implements Controller<Credential
                 scope.effect(new Effect.Delete(keys, new Note(phase, "the rotation has ended"))));
     scope.report(
         switch (phase) {
-          case Completed -> Progress.ready("Rotated", "The Cluster refuses the old credentials");
+          case Completed -> Progress.ready("Rotated", "The Cluster rejects the old credentials");
           case Undone -> Progress.ready("Undone", "The Cluster has only its old credentials");
           default ->
               isRefused(scope)

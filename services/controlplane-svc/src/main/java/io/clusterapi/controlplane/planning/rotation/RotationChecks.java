@@ -74,7 +74,8 @@ final class RotationChecks {
         ? Optional.empty()
         : problem(
             "NotSupported",
-            "spec.clusterName: Cluster %s has no KubeadmControlPlane; only its credentials can be rotated",
+            "spec.clusterName: Cluster %s has no KubeadmControlPlane; only clusters with"
+                + " one support credential rotation",
             scope.cluster().name());
   }
 
@@ -116,7 +117,7 @@ final class RotationChecks {
     if (scope.rotates(CertificatePurpose.ETCD_CA)
         && ControlPlaneSpecs.externalEtcd(scope.controlPlane())) {
       return problem(
-          "NotSupported", "spec.targets: the Cluster's etcd is external; leave out EtcdCA");
+          "NotSupported", "spec.targets: the Cluster's etcd is external; remove EtcdCA");
     }
     return scope.object().getSpec().targets.stream()
         .flatMap(target -> checkSecret(target, scope).stream())
@@ -139,7 +140,7 @@ final class RotationChecks {
         || Metadata.labels(live.get()).containsKey(COPY_OF)) {
       return problem(
           "NotSupported",
-          "Secret %s belongs to the host cluster, where the rotation cannot write",
+          "Secret %s belongs to the host cluster, so the rotation cannot update it",
           name);
     }
     if (!Metadata.labels(live.get()).containsKey(Labels.CLUSTER)) {
@@ -155,7 +156,8 @@ final class RotationChecks {
       return RotationKeys.isSupplied(live.get())
           ? problem(
               "ReplacementMissing",
-              "spec.replacements: you supplied Secret %s, so name your new %s there",
+              "spec.replacements: you supplied Secret %s, so you must also supply a"
+                  + " replacement for %s",
               name,
               target)
           : Optional.empty();
@@ -182,7 +184,8 @@ final class RotationChecks {
         .isPresent()) {
       return problem(
           "KubeconfigSupplied",
-          "You supplied Secret %s, which cannot follow; delete it to get a generated one",
+          "You supplied Secret %s, which the rotation cannot update; delete it to get a"
+              + " generated one",
           kubeconfig);
     }
     // A kubelet gets its certificate from the leading controller manager, which may be a phase
@@ -223,7 +226,7 @@ final class RotationChecks {
             .map(WorkloadObserved::getConnected)
             .orElse(false);
     if (!connected) {
-      return Optional.of("Waiting until the Cluster's API answers");
+      return Optional.of("Waiting until the Cluster's API server responds");
     }
     int wanted = ControlPlaneSpecs.replicas(scope.controlPlane());
     return machines.size() == wanted

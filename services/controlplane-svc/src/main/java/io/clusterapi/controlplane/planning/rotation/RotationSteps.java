@@ -102,7 +102,7 @@ final class RotationSteps {
    */
   static void resumeAfterRestore(RotationScope scope) {
     if (RotationChecks.findChangedSecret(scope).isPresent()) {
-      scope.enter(scope.memory().phase(), "The phase begins again after the restore");
+      scope.enter(scope.memory().phase(), "Restarting the phase after the restore");
       return;
     }
     Step last = needsNewWorkers(scope) ? Step.Workers : Step.ControlPlane;
@@ -188,8 +188,9 @@ final class RotationSteps {
             .map(MachineObserved::getNodeName)
             .collect(Collectors.toSet());
     return old.stream().anyMatch(ofMachines::contains)
-        ? ". That goes on by itself, except for stand-alone Machines and OnDelete groups"
-        : ". No Machine has these Nodes. Replace their hosts, or delete each Node whose host is gone";
+        ? ". This happens automatically, except for stand-alone Machines and OnDelete groups"
+        : ". No Machine has these Nodes. Replace their instances, or delete each Node whose"
+            + " instance is gone";
   }
 
   private static void cleanUp(RotationScope scope) {

@@ -90,7 +90,7 @@ public final class EtcdSnapshotController implements Controller<EtcdSnapshot> {
 
   private static void take(Operation transfer, SnapshotScope scope) {
     ClusterSnapshot snapshot = scope.snapshot();
-    String subject = "Cluster " + snapshot.cluster() + " of spec.clusterName";
+    String subject = "Cluster " + snapshot.cluster() + " (spec.clusterName)";
     Optional<ClusterDesired> cluster = snapshot.view(ClusterDesired.class);
     if (cluster.isEmpty()) {
       waitFor(SnapshotReason.WaitingForCluster.reconciling(subject + " does not exist"), scope);
@@ -173,7 +173,7 @@ public final class EtcdSnapshotController implements Controller<EtcdSnapshot> {
       scope.retryAfter(
           PAUSES.get(failures),
           problem.reason(),
-          "try %d of %d failed: %s".formatted(failures + 1, PAUSES.size() + 1, problem.message()));
+          "attempt %d of %d failed: %s".formatted(failures + 1, PAUSES.size() + 1, problem.message()));
     }
   }
 
@@ -184,7 +184,8 @@ public final class EtcdSnapshotController implements Controller<EtcdSnapshot> {
     if (Boolean.TRUE.equals(verified.holdsAlarm)) {
       fail(
           SnapshotReason.HoldsAlarm.name(),
-          "etcd had an alarm, so no EtcdRestore takes this snapshot; its file is stored for etcdutl."
+          "etcd had an alarm, so an EtcdRestore cannot use this snapshot; its file is"
+              + " stored for etcdutl."
               + " Take another when the control plane's EtcdClusterHealthy is true",
           scope);
       return;
@@ -194,7 +195,7 @@ public final class EtcdSnapshotController implements Controller<EtcdSnapshot> {
     scope.because(
         Note.of(
             SnapshotReason.SnapshotVerified,
-            "%s was read back with the right SHA-256",
+            "%s was read back and its SHA-256 checksum matches",
             verified.path));
   }
 

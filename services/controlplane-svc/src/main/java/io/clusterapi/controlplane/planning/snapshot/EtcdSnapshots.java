@@ -105,6 +105,6 @@ public final class EtcdSnapshots {
 
   static Progress storeMissing(String name) {
     return SnapshotReason.WaitingForStore.reconciling(
-        "SnapshotStore " + name + " of spec.storeName does not exist; create it");
+        "SnapshotStore " + name + " (spec.storeName) does not exist; create it");
   }
 }

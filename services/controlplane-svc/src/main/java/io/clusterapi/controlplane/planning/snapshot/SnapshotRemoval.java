@@ -102,7 +102,7 @@ final class SnapshotRemoval {
     scope.because(
         Note.of(
             SnapshotReason.FilesKept,
-            "any files of %s stay in the store: %s",
+            "any files of snapshot %s remain in the store: %s",
             scope.status().id,
             why));
     release(scope);

@@ -120,7 +120,7 @@ public final class SnapshotSchedules {
     Note because =
         Note.of(
             SnapshotReason.SnapshotExpired,
-            "spec.keep of EtcdSnapshotSchedule %s does not keep it",
+            "the snapshot is outside the retention (spec.keep) of EtcdSnapshotSchedule %s",
             series.name());
     EtcdSnapshot withFiles = Mapper.copy(expired, EtcdSnapshot.class);
     withFiles.getSpec().deletionPolicy = EtcdSnapshotSpec.DELETE;

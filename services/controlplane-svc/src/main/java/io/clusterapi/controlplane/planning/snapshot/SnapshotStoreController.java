@@ -96,7 +96,8 @@ public final class SnapshotStoreController implements Controller<SnapshotStore> 
                     SnapshotStoreStatus.RESTORABLE,
                     false,
                     "DownloadsOff",
-                    "No node can reach this folder, so every restore is refused. The operator must set capi.restore.url"),
+                    "Nodes cannot download from this folder store, so every restore is"
+                        + " rejected. An administrator must set capi.restore.url"),
                 store.getMetadata().getGeneration(),
                 now);
   }
@@ -160,7 +161,7 @@ public final class SnapshotStoreController implements Controller<SnapshotStore> 
         if (REACH.isDue(scope.uid(), scope.memory().answeredAt(), scope.now())) {
           call.begin(
               StoreAction.REACH.request(scope.snapshot(), name).toString(),
-              new Note(SnapshotReason.CheckingStore, "listing a folder"));
+              new Note(SnapshotReason.CheckingStore, "listing a directory"));
         }
       }
       case UNDER_WAY -> {}

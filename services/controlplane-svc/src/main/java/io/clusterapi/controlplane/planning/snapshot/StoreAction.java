@@ -58,7 +58,7 @@ public enum StoreAction {
               succeeded.state().flatMap(OperationState::result).orElseThrow(),
               EtcdSnapshotStatus.class);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the operation's result is no status", e);
+      throw new IllegalStateException("the operation's result is not a valid status", e);
     }
   }
 

@@ -38,7 +38,7 @@ public final class UpgradeSnapshots {
           upgradeOf(scope.object()),
           Note.of(
               SnapshotReason.BeforeUpgrade,
-              "the control plane goes to %s",
+              "the control plane is about to be upgraded to %s",
               scope.object().getSpec().version),
           scope);
     }

@@ -102,7 +102,7 @@ public record EtcdObservation(
     try {
       return Mapper.json().readTree(answer);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the observation of etcd is no JSON", e);
+      throw new IllegalStateException("the observation of etcd is not valid JSON", e);
     }
   }
 

@@ -122,7 +122,7 @@ class CopySnapshotTest {
   @Test
   void theClusterOfThePlaneItselfIsRefused() throws Exception {
     Files.writeString(folder.resolve("host.crt"), CA.certificate());
-    assertRefused(CA, "another plane");
+    assertRefused(CA, "another management plane");
   }
 
   @Test

@@ -52,7 +52,7 @@ class RestoreVisitsTest {
         .hasMessageContaining("still answers");
     status = 500;
     assertThatThrownBy(() -> visit(ConfirmControlPlaneGone::confirm))
-        .hasMessageContaining("switch off");
+        .hasMessageContaining("shut down");
     status = 0;
     assertThat(visit(ConfirmControlPlaneGone::confirm)).isEqualTo(OperationResult.done());
   }

@@ -120,7 +120,7 @@ class SnapshotKeysTest {
     store(6, "original", "data", OLD, "old:6443");
 
     assertThatThrownBy(() -> succeed(GENERATED))
-        .hasMessageContaining("after this one was declared");
+        .hasMessageContaining("after this Cluster was created");
   }
 
   @Test

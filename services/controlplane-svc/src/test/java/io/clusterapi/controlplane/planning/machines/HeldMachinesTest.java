@@ -44,7 +44,7 @@ class HeldMachinesTest {
 
     assertThat(hold(0))
         .contains(
-            "The cluster would end with this Machine", "does not have a corresponding Node yet");
+            "Deleting this Machine would destroy the cluster", "does not have a corresponding Node yet");
     assertThat(List.of("Available", "EtcdClusterHealthy", "ControlPlaneComponentsHealthy"))
         .allMatch(type -> Conditions.isTrue(cluster.controlPlane().getStatus().conditions, type));
   }
@@ -57,7 +57,7 @@ class HeldMachinesTest {
     cluster.publishMachines();
     cluster.play();
 
-    assertThat(hold(0)).contains("etcd has no member of Node " + replacement.name());
+    assertThat(hold(0)).contains("etcd has no member on Node " + replacement.name());
   }
 
   @Test
@@ -109,7 +109,7 @@ class HeldMachinesTest {
     cluster.dead.add(old.get(0));
     delete(old.get(0));
     cluster.play();
-    assertThat(hold(0)).contains("Repair its hosts", "EtcdRestore", Labels.KCP_HOOK);
+    assertThat(hold(0)).contains("Repair its instances", "EtcdRestore", Labels.KCP_HOOK);
     assertThat(cluster.machines).containsOnlyKeys(old);
 
     cluster.dead.clear();

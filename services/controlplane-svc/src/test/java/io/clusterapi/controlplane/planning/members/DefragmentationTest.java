@@ -111,7 +111,7 @@ class DefragmentationTest {
   void aFailedCureIsReportedAndRepeatedAfterAPause() {
     start(1);
     OperationIntent cure = beginCure();
-    assertThat(message("EtcdClusterHealthy")).contains("NOSPACE", "refuses writes");
+    assertThat(message("EtcdClusterHealthy")).contains("NOSPACE", "rejects writes");
 
     cluster.table.retrying(cure, "no answer");
     cluster.table.settle();

@@ -319,7 +319,7 @@ class RestoreTest extends RestoreFixture {
     resume();
 
     assertRestored("r", 1);
-    assertThat(messageOf("r")).contains("No last snapshot was taken", cause);
+    assertThat(messageOf("r")).contains("No snapshot of the earlier state was taken", cause);
     assertThat(restore("r").getStatus().lastSnapshot).isNull();
     assertThat(cluster.table.all(EtcdSnapshot.class)).hasSize(1);
   }
@@ -333,7 +333,7 @@ class RestoreTest extends RestoreFixture {
     run("r");
 
     assertRestored("r", 1);
-    assertThat(messageOf("r")).endsWith("No last snapshot was taken: etcd did not answer");
+    assertThat(messageOf("r")).endsWith("No snapshot of the earlier state was taken: etcd did not answer");
   }
 
   @Test

@@ -75,7 +75,7 @@ class SnapshotOutcomesTest {
             object(EtcdSnapshot.class, "clusterName: c1, storeName: main, storedID: latest")),
         cluster);
     assertThat(EtcdSnapshots.describe(cluster.get(EtcdSnapshot.class, "main")))
-        .endsWith("try 1 of 4 failed: it is full");
+        .endsWith("attempt 1 of 4 failed: it is full");
   }
 
   private static void failOperationOf(HasMetadata object, TestCluster cluster) {

@@ -36,7 +36,7 @@ class SnapshotReadabilityTest {
     assertThat(cluster.reconcile().begun()).isEmpty();
     assertThat(progress().isStalled()).isTrue();
     assertThat(progress().reason()).isEqualTo("WrongKey");
-    assertThat(progress().message()).contains("Secret k ", "old", "further line");
+    assertThat(progress().message()).contains("Secret k ", "old", "additional line");
     assertThat(EtcdSnapshots.hasFailed(taken())).isFalse();
 
     showStore(USABLE, "new", "old");
