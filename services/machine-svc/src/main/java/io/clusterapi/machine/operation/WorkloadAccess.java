@@ -79,7 +79,7 @@ public class WorkloadAccess {
                                       + namespace
                                       + "/"
                                       + cluster
-                                      + "-kubeconfig has no value"));
+                                      + "-kubeconfig has no key named value"));
               try {
                 return visits.visit(
                     namespace + "/" + cluster,

@@ -48,7 +48,8 @@ final class SetChoice {
             .toList();
     if (found.size() != 1) {
       throw new Refused(
-          "its owner %s fits no single MachineDeployment. Apply its MachineDeployment, or wait until the host has joined"
+          ("its owner %s does not match exactly one MachineDeployment. Apply its"
+              + " MachineDeployment, or wait until the instance has joined")
               .formatted(set));
     }
     return found.get(0);

@@ -109,7 +109,7 @@ public final class DeploymentForecast implements MachineForecast<MachineDeployme
       return text + "; " + InPlaceUpdater.IN_PLANS;
     }
     return RolloutPlanner.isOnDelete(deployment)
-        ? text + "; with the strategy OnDelete, only when you delete it"
+        ? text + "; with the OnDelete strategy, it is replaced only when you delete it"
         : text;
   }
 

@@ -60,7 +60,7 @@ final class DeploymentProgress {
     return stalled && waitsFor(plane, version, snapshot)
         ? Optional.of(
             Stalled.of(
-                Stalled.CONTROL_PLANE_STALLED, "It waits for the control plane, which is stalled"))
+                Stalled.CONTROL_PLANE_STALLED, "Waiting for the control plane, which is stalled"))
         : Optional.empty();
   }
 

@@ -258,7 +258,8 @@ public final class InPlaceRollout {
                 machine,
                 new Note(
                     MachineReason.ScalingDown,
-                    "it is outdated, and is unhealthy or has no Node to update")));
+                    "the Machine is outdated, and cannot be updated in place because it is"
+                        + " unhealthy or has no Node")));
         lost++;
       } else if (moved < room && !MachineUpdate.isUnderWay(machine)) {
         move(machine, set, current);
@@ -288,7 +289,7 @@ public final class InPlaceRollout {
             next,
             Note.of(
                 MachineReason.InPlaceUpdating,
-                "it moves from MachineSet %s to %s, and is updated in place",
+                "the Machine moves from MachineSet %s to %s, and is updated in place",
                 name(from),
                 name(to))));
   }

@@ -319,7 +319,7 @@ public final class MachineDeploymentController implements Controller<MachineDepl
             set.getMetadata().getName(),
             new Note(
                 MachineReason.TemplateChanged,
-                "updated in place from its MachineDeployment, without a rollout"));
+                "updated in place to match its MachineDeployment, without a rollout"));
   }
 
   /** Whether an old set has no Machines left and should have none. */

@@ -139,7 +139,7 @@ final class RolloutPlanner {
       int drop = Math.min(Math.max(0, excess), left);
       excess -= drop;
       scale(
-          set, left - drop, wanted, notes, "OnDelete: the old set shrinks by its deleted Machines");
+          set, left - drop, wanted, notes, "with the OnDelete strategy, the old MachineSet shrinks as its Machines are deleted");
     }
   }
 

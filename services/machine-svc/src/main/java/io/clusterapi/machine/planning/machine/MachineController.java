@@ -263,7 +263,7 @@ public final class MachineController implements Controller<Machine> {
         scope.because(
             Note.of(
                 MachineReason.TemplateChanged,
-                "updated in place from %s %s",
+                "updated in place to match %s %s",
                 controlPlane.getMeta().getKind(),
                 controlPlane.getMeta().getName()));
       }

@@ -68,7 +68,7 @@ public final class MachineDeletion {
     if (holder.isPresent()) {
       NodeDrain.cancel(scope);
       String name = holder.get().getMetadata().getName();
-      complete(scope, Note.of(MachineReason.Duplicate, "host and Node stay with Machine %s", name));
+      complete(scope, Note.of(MachineReason.Duplicate, "the instance and Node are kept, because Machine %s uses them", name));
       return;
     }
     if (MemberDeletionGuard.plan(othersStay(scope), scope)) {
@@ -77,7 +77,7 @@ public final class MachineDeletion {
     rememberNode(scope);
     if (awaitsAdoptedNode(scope)) {
       setDeleting(
-          scope, MachineReason.Deleting, "Waiting for the first state of the adopted host's Node");
+          scope, MachineReason.Deleting, "Waiting for the adopted instance's Node to be reported");
       return;
     }
     boolean needsNodeCleanup = needsNodeCleanup(scope);
@@ -131,7 +131,7 @@ public final class MachineDeletion {
       }
     }
     complete(
-        scope, new Note(MachineReason.DeletionCompleted, "host, configuration and Node are gone"));
+        scope, new Note(MachineReason.DeletionCompleted, "the instance, bootstrap configuration and Node are gone"));
   }
 
   private static void complete(MachineScope scope, Note because) {

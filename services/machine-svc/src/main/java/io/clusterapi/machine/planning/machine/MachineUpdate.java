@@ -101,7 +101,7 @@ public final class MachineUpdate {
               Objects.setAnnotation(machine, InPlaceOrder.ANNOTATION, order.text());
               Objects.setAnnotation(machine, InPlaceMarks.IN_PROGRESS, "");
               scope.because(
-                  new Note(MachineReason.InPlaceUpdating, "its control plane updates it in place"));
+                  new Note(MachineReason.InPlaceUpdating, "the control plane is updating the Machine in place"));
             });
   }
 
@@ -153,7 +153,7 @@ public final class MachineUpdate {
     Operation step =
         scope.operation(PREPARE, ChildNames.token(Mapper.valueToTree(target).toString()));
     if (ensureDone(
-        step, target, "writing the new specs of its host and its bootstrap configuration")) {
+        step, target, "updating the specs of the infrastructure machine and the bootstrap configuration")) {
       machine.getSpec().version = target.version();
       machine.getSpec().failureDomain = target.failureDomain();
       JsonNode result =
@@ -164,7 +164,7 @@ public final class MachineUpdate {
       }
       Objects.setAnnotation(machine, Labels.BOOTSTRAP_TEMPLATE, target.bootstrapTemplate());
       setHookPending(machine, true);
-      scope.because(new Note(MachineReason.InPlaceUpdating, "its objects have their new specs"));
+      scope.because(new Note(MachineReason.InPlaceUpdating, "the infrastructure machine and the bootstrap configuration are updated"));
     }
     return step;
   }
@@ -173,16 +173,16 @@ public final class MachineUpdate {
     Operation step = InPlaceUpdater.call(scope, UPDATE);
     if (ensureDone(step, subject(scope), "calling the hook UpdateMachine")) {
       Objects.setAnnotation(scope.object(), InPlaceMarks.IN_PROGRESS, null);
-      scope.because(new Note(MachineReason.InPlaceUpdating, "the extension has done its work"));
+      scope.because(new Note(MachineReason.InPlaceUpdating, "the extension has finished updating the Machine"));
     }
     return step;
   }
 
   private static Operation finish(MachineScope scope) {
     Operation step = scope.operation(FINISH);
-    if (ensureDone(step, subject(scope), "removing the marks of the update")) {
+    if (ensureDone(step, subject(scope), "removing the annotations of the in-place update")) {
       setHookPending(scope.object(), false);
-      scope.because(new Note(MachineReason.InPlaceUpdated, "the update in place has ended"));
+      scope.because(new Note(MachineReason.InPlaceUpdated, "the in-place update is complete"));
     }
     return step;
   }
@@ -224,7 +224,7 @@ public final class MachineUpdate {
             "Updating",
             true,
             MachineReason.InPlaceUpdateFailed.name(),
-            "In-place update failed, and is tried again" + detail)
+            "In-place update failed and will be retried" + detail)
         : Conditions.of("Updating", true, running, InPlaceMarks.MESSAGE + detail);
   }
 }

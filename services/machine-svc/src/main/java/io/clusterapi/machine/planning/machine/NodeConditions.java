@@ -19,7 +19,7 @@ import java.util.Optional;
 /** Computes the conditions NodeReady and NodeHealthy of a Machine. */
 final class NodeConditions {
   private static final String PROVIDER_ID_HINT =
-      "the cloud controller manager of the cluster sets it, or kubelet's --provider-id";
+      "it is set by the cluster's cloud controller manager, or by the kubelet's --provider-id";
 
   /** The last state of a Node counts for this long after the link to its cluster broke. */
   private static final Duration REMOTE_GRACE = Duration.ofMinutes(5);
@@ -132,9 +132,9 @@ final class NodeConditions {
     }
     return switch (summary.nodesWithoutProvider()) {
       case 0 -> "";
-      case 1 -> "; 1 Node has none: " + PROVIDER_ID_HINT;
+      case 1 -> "; 1 Node has no providerID: " + PROVIDER_ID_HINT;
       default ->
-          "; %d Nodes have none: %s".formatted(summary.nodesWithoutProvider(), PROVIDER_ID_HINT);
+          "; %d Nodes have no providerID: %s".formatted(summary.nodesWithoutProvider(), PROVIDER_ID_HINT);
     };
   }
 

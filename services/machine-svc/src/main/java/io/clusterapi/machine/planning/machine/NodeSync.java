@@ -87,7 +87,7 @@ public final class NodeSync {
           request,
           Note.of(
               MachineReason.NodeSynced,
-              "labels, annotations and taints of Node %s follow the Machine",
+              "syncing the Machine's labels, annotations and taints to Node %s",
               machine.getStatus().nodeRef.name));
     } else if (isConnected(scope) && NodeChange.isNeeded(wanted, node.get())) {
       restore(scope, sync, request);

@@ -223,7 +223,7 @@ public final class MachinePoolController implements Controller<MachinePool> {
                 scope.because(
                     Note.of(
                         MachineReason.Autoscaled,
-                        "the group's size in the cloud is %d",
+                        "the size of the instance group in the cloud is %d",
                         group.getCapacity()));
                 spec.replicas = group.getCapacity();
               }

@@ -212,7 +212,7 @@ final class PoolConditions {
             type,
             false,
             Referenced.DOES_NOT_EXIST,
-            "no provider serves "
+            "no provider supports "
                 + reference.kind
                 + "; use "
                 + String.join(" or ", served)
@@ -244,7 +244,7 @@ final class PoolConditions {
       problem = "Deletion in progress";
     } else if (scope.group().isEmpty()) {
       problem =
-          "Waiting for the group of "
+          "Waiting for the instance group of "
               + scope.template().infrastructureRef.kind
               + " "
               + scope.template().infrastructureRef.name;

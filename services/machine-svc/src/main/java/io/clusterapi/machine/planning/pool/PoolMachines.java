@@ -115,7 +115,7 @@ public final class PoolMachines {
             adopted,
             Note.of(
                 MachineReason.Adopted,
-                "MachinePool %s adopts the Machine of its instance",
+                "MachinePool %s adopts the Machine, which represents one of its instances",
                 scope.name())));
     return adopted;
   }
@@ -128,7 +128,7 @@ public final class PoolMachines {
             next,
             Note.of(
                 MachineReason.TemplateChanged,
-                "updated in place from MachinePool %s",
+                "updated in place to match MachinePool %s",
                 scope.name())));
     return next;
   }
@@ -197,7 +197,7 @@ public final class PoolMachines {
           : instance.getTerminating()) {
         delete(
             machine,
-            Note.of(MachineReason.InstanceEnded, "instance %s has left the group", id),
+            Note.of(MachineReason.InstanceEnded, "instance %s has left the instance group", id),
             scope);
       } else if (instance != null) {
         listed.add(machine);

@@ -159,7 +159,7 @@ public final class MachineSetController implements Controller<MachineSet> {
               next,
               Note.of(
                   MachineReason.TemplateChanged,
-                  "updated in place from MachineSet %s",
+                  "updated in place to match MachineSet %s",
                   set.getMetadata().getName())));
     }
   }
@@ -199,7 +199,7 @@ public final class MachineSetController implements Controller<MachineSet> {
       }
       Optional<ZoneSpread> spread = ZoneSpread.of(set, scope.snapshot());
       if (spread.isEmpty()) {
-        return List.of("the Cluster's failure domains are unknown until it has its infrastructure");
+        return List.of("the Cluster's failure domains are unknown until its infrastructure is provisioned");
       }
       MachineBatch batch = MachineBatch.next(difference, machines, Machines.of(scope.snapshot()));
       createMachines(batch.size(), machines.count(), spread.get(), scope);

@@ -111,7 +111,7 @@ public final class PreflightChecks {
     String name = controlPlane.getMeta().getKind() + " " + controlPlane.getMeta().getName();
     Optional<String> pending = TopologyVersions.findPending(snapshot, controlPlane.getVersion());
     if (pending.isPresent() && !held) {
-      return Optional.of(name + " waits for its upgrade to " + pending.get());
+      return Optional.of(name + " is waiting to be upgraded to " + pending.get());
     }
     if (controlPlane.getReplicas() == 0
         || ForeignKinds.isForeign(Groups.CONTROL_PLANE, controlPlane.getMeta().getKind())) {

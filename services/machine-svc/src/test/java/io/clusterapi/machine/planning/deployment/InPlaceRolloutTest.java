@@ -139,7 +139,7 @@ class InPlaceRolloutTest {
     world.cluster.stumble(
         operationOf(world.deployment()),
         "InPlaceUpdateFailed",
-        "wanted one handler, found a.x, b.y");
+        "expected one handler, found a.x, b.y");
     change(spec -> spec.replicas = 3);
     world.settle();
 

@@ -121,7 +121,7 @@ class MachineControllerTest extends MachineFixture {
     Objects.setLabel(labelled, "node.cluster.x-k8s.io/pool", "a");
     world.cluster.put(labelled);
     String sync = world.cluster.reconcile().begun().get(0);
-    world.cluster.fail(sync, "KubeconfigMissing", "Secret default/c1-kubeconfig has no value");
+    world.cluster.fail(sync, "KubeconfigMissing", "Secret default/c1-kubeconfig has no key named value");
     Reconciliation failed = world.cluster.reconcile();
     assertThat(failed.begun()).isEmpty();
     assertThat(failed.nextWake()).contains(world.cluster.now().plusSeconds(20));
@@ -146,8 +146,8 @@ class MachineControllerTest extends MachineFixture {
     world.cluster.reconcile();
     assertThat(message("NodeHealthy"))
         .endsWith(
-            "aws:///m to exist; 1 Node has none: the cloud controller manager of the cluster sets"
-                + " it, or kubelet's --provider-id");
+            "aws:///m to exist; 1 Node has no providerID: it is set by the cluster's cloud"
+                + " controller manager, or by the kubelet's --provider-id");
     assertThat(world.cluster.reconcile().isIdle()).isTrue();
   }
 

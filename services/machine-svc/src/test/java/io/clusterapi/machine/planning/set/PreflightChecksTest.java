@@ -231,7 +231,7 @@ class PreflightChecksTest {
     workers(null);
     assertThat(world.machines()).hasSize(1);
     assertThat(scalingUp())
-        .contains("kcp waits for its upgrade to v1.36.0", "ControlPlaneIsStable");
+        .contains("kcp is waiting to be upgraded to v1.36.0", "ControlPlaneIsStable");
 
     ClusterObserved planned =
         ClusterObserved.newBuilder()

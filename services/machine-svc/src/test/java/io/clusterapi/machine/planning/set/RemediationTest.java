@@ -132,7 +132,7 @@ public class RemediationTest {
     assertThat(Conditions.message(status("mhc").conditions, "RemediationAllowed"))
         .contains("total: 5, unhealthy: 2, limit: 20%");
     assertThat(Conditions.message(world.machine(name(0)).getStatus().conditions, "Ready"))
-        .contains("Not remediated: MachineHealthCheck mhc acts only while at most 20%");
+        .contains("Not remediated: MachineHealthCheck mhc remediates only while at most 20%");
     assertThat(reason(name(0), "HealthCheckSucceeded")).isEqualTo("UnhealthyNode");
     assertThat(reason(name(0), "OwnerRemediated")).isEmpty();
   }
