@@ -64,7 +64,8 @@ public final class CacheFolder {
       return folder;
     } catch (IOException e) {
       throw new StartException(
-          "Cannot unpack %s into %s: %s. Is there room and permission? Another folder can be set with -D%s=FOLDER."
+          ("Cannot unpack %s into %s: %s. Check the free space and permissions, or choose"
+              + " another directory with -D%s=DIRECTORY.")
               .formatted(name, cache, e.getMessage(), SETTING),
           e);
     }

@@ -83,7 +83,8 @@ public final class ChildProcess implements Running {
         .ifPresent(
             earlier -> {
               throw new StartException(
-                  "%s runs already as process %d, started earlier and recorded in %s. Stop that one first."
+                  ("%s is already running as process %d, started earlier and recorded in"
+                      + " %s. Stop that one first.")
                       .formatted(settings.name(), earlier.identity().pid(), settings.recordFile()));
             });
   }
@@ -110,7 +111,7 @@ public final class ChildProcess implements Running {
       while (!ready.getAsBoolean()) {
         if (process.waitFor(ASK_AGAIN.toMillis(), TimeUnit.MILLISECONDS)) {
           throw new StartException(
-              "%s ended while it was starting (exit code %d).%s"
+              "%s exited during startup (exit code %d).%s"
                   .formatted(settings.name(), process.exitValue(), lastWords()));
         }
         long now = System.nanoTime();
@@ -141,7 +142,7 @@ public final class ChildProcess implements Running {
   }
 
   private String lastWords() {
-    return " Its last words, in %s:%n%s".formatted(logFile(), LogFile.tail(logFile(), 12));
+    return " Its last log lines, from %s:%n%s".formatted(logFile(), LogFile.tail(logFile(), 12));
   }
 
   @Override
@@ -179,7 +180,7 @@ public final class ChildProcess implements Running {
     process.destroyForcibly();
     if (!hasEnded(KILLED_WITHIN) && process.isAlive() && !Thread.currentThread().isInterrupted()) {
       throw new IllegalStateException(
-          "%s (process %d) did not end within %d s after SIGKILL"
+          "%s (process %d) did not exit within %d s after SIGKILL"
               .formatted(settings.name(), pid(), KILLED_WITHIN.toSeconds()));
     }
     forget();

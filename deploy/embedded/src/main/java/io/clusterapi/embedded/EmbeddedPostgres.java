@@ -232,7 +232,7 @@ public final class EmbeddedPostgres extends EmbeddedServer {
       String step, Command.Outcome outcome, PostgresSettings settings) {
     if (outcome.exitCode() != 0) {
       throw new StartException(
-          "PostgreSQL: %s failed in %s (exit code %d). It said:%n%s"
+          "PostgreSQL: %s failed in %s (exit code %d). Output:%n%s"
               .formatted(step, settings.folder(), outcome.exitCode(), outcome.output()));
     }
   }
@@ -264,7 +264,7 @@ public final class EmbeddedPostgres extends EmbeddedServer {
     try {
       Files.deleteIfExists(lock);
     } catch (IOException e) {
-      throw new UncheckedIOException("Cannot remove the lock of an ended server, " + lock, e);
+      throw new UncheckedIOException("Cannot remove the lock file of a stopped server, " + lock, e);
     }
   }
 
@@ -282,7 +282,8 @@ public final class EmbeddedPostgres extends EmbeddedServer {
             .isPresent();
     if (ours || somePostgres) {
       throw new StartException(
-          "A PostgreSQL server, process %d, runs already on the data in %s. Stop it first: kill -INT %d"
+          ("A PostgreSQL server, process %d, is already running on the data in %s. Stop it"
+              + " first: kill -INT %d")
               .formatted(pid, settings.folder(), pid));
     }
   }

@@ -178,7 +178,7 @@ final class KafkaProgram {
     try {
       return url.toURI();
     } catch (URISyntaxException e) {
-      throw new IOException("Not a file address: " + url, e);
+      throw new IOException("Not a file URL: " + url, e);
     }
   }
 

@@ -87,7 +87,7 @@ public final class Ports {
         setting.isEmpty() ? "" : " Or choose another port with the setting %s.".formatted(setting);
     throw new PortTakenException(
         port,
-        "Port %d of 127.0.0.1, which %s needs, is taken by %s. See it with: %s  and stop it.%s"
+        "Port %d of 127.0.0.1, which %s needs, is taken by %s. Find it with \"%s\" and stop it.%s"
             .formatted(port, server, holder, showHolder(port), way));
   }
 

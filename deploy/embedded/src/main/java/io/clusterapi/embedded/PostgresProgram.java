@@ -41,7 +41,9 @@ final class PostgresProgram {
     InputStream in = PostgresProgram.class.getClassLoader().getResourceAsStream(resource);
     if (in == null) {
       throw new StartException(
-          "There are no PostgreSQL programs for this platform (%s, %s) on the class path. Run the build on this machine, it chooses those that fit; supported are Linux and macOS on amd64 and arm64."
+          ("There are no PostgreSQL programs for this platform (%s, %s) on the class path."
+              + " Run the build on this machine to get the matching ones. Linux and macOS on"
+              + " amd64 and arm64 are supported.")
               .formatted(System.getProperty("os.name"), System.getProperty("os.arch")));
     }
     return in;
@@ -70,7 +72,7 @@ final class PostgresProgram {
       for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
         Path target = folder.resolve(entry.getName()).normalize();
         if (!target.startsWith(folder)) {
-          throw new IOException("entry outside of its folder: " + entry.getName());
+          throw new IOException("entry outside its directory: " + entry.getName());
         }
         if (entry.isDirectory()) {
           Files.createDirectories(target);

@@ -60,7 +60,7 @@ public final class AdminKubeconfig {
   public static String forExternalUrl(Options options) throws IOException {
     if (options.access().externalUrl().isEmpty()) {
       throw new Failure(
-          "There is no external URL.",
+          "No external URL is configured.",
           "Set %s, as docs/guide/external-access.md describes.".formatted(AccessSettings.URL));
     }
     GatewayAccess gateway = new GatewayAccess(options);
@@ -113,7 +113,8 @@ public final class AdminKubeconfig {
             () ->
                 new Failure(
                     file
-                        + " has no token of the user admin, and a client certificate does not pass a proxy.",
+                        + " has no token for the user admin, and client certificates do"
+                              + " not work through a proxy.",
                     "Add one, or print a kubeconfig with clusterctl get account."));
   }
 }

@@ -88,7 +88,7 @@ final class Health implements BooleanSupplier {
         connection.disconnect();
       }
     } catch (IOException e) {
-      return List.of("The service does not tell its health: %s.".formatted(PlainWords.of(e)));
+      return List.of("The service does not report its health: %s.".formatted(PlainWords.of(e)));
     }
   }
 

@@ -142,7 +142,8 @@ public record LocalSettings(
     for (String provider : providers) {
       if (!known.contains(provider)) {
         throw new InvalidSetting(
-            "The setting %s (or %s) names the provider '%s'; there are %s. Separate several by commas, or write all."
+            ("The setting %s (or %s) has the unknown provider '%s'; expected a"
+                + " comma-separated list of %s, or all.")
                 .formatted(
                     PREFIX + "providers",
                     variable(PREFIX + "providers"),

@@ -147,7 +147,7 @@ public final class LocalStack implements AutoCloseable {
     Map<Component, ProcessRecord> earlier = new StackRecords(options.state()).running();
     if (!earlier.isEmpty()) {
       throw new StartException(
-          "An earlier stack still runs here: %s. Stop it first: ./capi down"
+          "An earlier stack is still running here: %s. Stop it first: ./capi down"
               .formatted(
                   earlier.entrySet().stream()
                       .map(
@@ -193,9 +193,9 @@ public final class LocalStack implements AutoCloseable {
   private void refuseBeside(Path other, Component component) {
     throw new StartException(
         """
-        Another stack runs on this machine and has the port %d of %s. It is in
+        Another stack on this machine is using port %d, which %s needs. It is in
           %s
-        Stop that one there with ./capi down, or give this one ports of its own:
+        Run ./capi down there to stop it, or use different ports for this stack:
           export CAPI_LOCAL_PORT_OFFSET=100\
         """
             .formatted(port(component), component.id(), other));
@@ -288,7 +288,7 @@ public final class LocalStack implements AutoCloseable {
   /** Restarts a stopped component on the same port and data. */
   public void startService(Component component) {
     if (isAlive(component)) {
-      throw new IllegalStateException(component.id() + " runs already");
+      throw new IllegalStateException(component.id() + " is already running");
     }
     startOne(component);
   }

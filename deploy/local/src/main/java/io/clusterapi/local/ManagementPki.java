@@ -106,7 +106,7 @@ public record ManagementPki(StateFolder state) {
       ensureSecret(state.postgresPassword(), () -> HexFormat.of().formatHex(random(16)));
     } catch (PemException | IOException e) {
       throw new IllegalStateException(
-          "Cannot make the management API's certificates in " + state.pki(), e);
+          "Cannot create the management API's certificates in " + state.pki(), e);
     }
   }
 

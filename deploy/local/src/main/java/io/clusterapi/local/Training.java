@@ -58,7 +58,8 @@ public final class Training {
       List<String> without = without(ofBuilt);
       if (!without.isEmpty()) {
         said.accept(
-            "No fast start for %s: its archive was not written in time. The next ./capi build tries again."
+            ("%s will start more slowly: writing its class-data archive timed out. The"
+                + " next ./capi build tries again.")
                 .formatted(String.join(", ", without)));
       }
       return true;
@@ -103,7 +104,7 @@ public final class Training {
         }
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("Cannot tidy " + cache, e);
+      throw new UncheckedIOException("Cannot clean up " + cache, e);
     }
   }
 
@@ -131,7 +132,7 @@ public final class Training {
         stack.listClasses(programs.get(0).component(), classList);
       }
       if (!shared.write(programs, classList, log)) {
-        said.accept("The services share no classes, so they need more memory. See " + log);
+        said.accept("No shared class-data archive was created, so the services need more memory. See " + log);
       }
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot write into " + options.cache(), e);
@@ -146,7 +147,8 @@ public final class Training {
         work.accept(stack);
       } catch (RuntimeException e) {
         said.accept(
-            "The archives only cover the start, since the work after it failed: %s. See %s"
+            ("The class-data archives cover only startup, because the training run failed:"
+                + " %s. See %s")
                 .formatted(e.getMessage(), keepLogs(options)));
       }
     }

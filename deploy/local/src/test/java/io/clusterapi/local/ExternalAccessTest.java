@@ -139,7 +139,7 @@ class ExternalAccessTest {
   @CsvSource({
     "capi.external-url, http://capi.example.com, https://HOST",
     "capi.external-url, https://example.com/capi, no path",
-    "capi.external-url, https://0.0.0.0, clients can call",
+    "capi.external-url, https://0.0.0.0, clients can reach",
     "capi.external-url, https://example.com:70000, 70000",
     "capi.external-proxy, true, remote",
     "capi.local.kafka.external-address, example.com, HOST:PORT",

@@ -179,7 +179,7 @@ class LocalStackTest {
     Options failing = options.withServiceSettings(Map.of("capi.stand-in.fails", "yes"));
     assertThatThrownBy(() -> LocalStack.start(failing))
         .isInstanceOf(StartException.class)
-        .hasMessageMatching("(?s)(cluster-svc|provider-aws) ended while it was starting.*")
+        .hasMessageMatching("(?s)(cluster-svc|provider-aws) exited during startup.*")
         .hasMessageContaining("exit code 3")
         .hasMessageContaining("no schema for the table machines")
         .hasMessageContaining("./capi logs ");

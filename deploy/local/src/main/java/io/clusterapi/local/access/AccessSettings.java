@@ -68,7 +68,7 @@ public record AccessSettings(
     }
     if (read.kafkaAddress.isPresent() && !read.secure) {
       throw new WrongSetting(
-          "%s needs a broker with logins. Also set %s=true.".formatted(KAFKA_ADDRESS, SECURE));
+          "%s requires Kafka authentication. Also set %s=true.".formatted(KAFKA_ADDRESS, SECURE));
     }
     return read;
   }
@@ -119,7 +119,8 @@ public record AccessSettings(
                 invalid(
                     URL,
                     text,
-                    "https://HOST or https://HOST:PORT, with a host that clients can call and no path"));
+                    "https://HOST or https://HOST:PORT, with a host that clients can"
+                        + " reach and no path"));
   }
 
   private static URI parseAddress(String text) {
@@ -130,7 +131,7 @@ public record AccessSettings(
                 invalid(
                     KAFKA_ADDRESS,
                     text,
-                    "HOST:PORT, with a host that clients can call and a port from 1024"));
+                    "HOST:PORT, with a host that clients can reach and a port of 1024 or higher"));
   }
 
   private static Optional<URI> parse(String text) {

@@ -81,7 +81,7 @@ public record TopicUsers(Admin admin) {
             });
     if (!named(name).isEmpty()) {
       throw new Failure(
-          "The topic user %s exists.".formatted(name),
+          "The topic user %s already exists.".formatted(name),
           "For a new password or other roles, revoke it first: ./capi topic-user revoke " + name);
     }
     TopicUser user = new TopicUser(name + "." + randomHex(4), roles.stream().sorted().toList());

@@ -96,9 +96,9 @@ public final class Bootstrap {
   private void checkProviders(Set<String> providers) {
     if (!manifest.inContainers() && providers.contains(DockerDescriptor.NAME)) {
       throw new Failure(
-          "The provider docker needs this machine's engine, which a cluster on %s cannot reach."
+          "The provider docker needs a local container engine, which clusters on %s cannot reach."
               .formatted(String.join(", ", manifest.infrastructures())),
-          "Leave docker out of --infrastructure, or name it first.");
+          "Leave docker out of --infrastructure, or list it first.");
     }
     if (manifest.inContainers()
         && providers.size() > 1
@@ -131,26 +131,26 @@ public final class Bootstrap {
     KubeconfigExpiry.advice(folder.kubeconfig(), manifest.namespace(), manifest.name())
         .forEach(terminal::line);
     if (containers.isPresent()) {
-      terminal.line("Keep %s too: new workers import it.".formatted(shown(folder.images())));
+      terminal.line("Keep %s too: new workers need it.".formatted(shown(folder.images())));
     }
     if (simulated) {
-      terminal.line("The simulator is its cloud and keeps running. Stop it with ./capi down.");
+      terminal.line("The cluster's simulated cloud keeps running. Stop it with ./capi down.");
     }
   }
 
   /** Deletes the unfinished cluster, then the temporary plane. */
   public void abort() {
     if (folder.read().isEmpty()) {
-      terminal.line("No bootstrap of cluster %s has begun here.".formatted(manifest.id()));
+      terminal.line("No bootstrap of cluster %s was started here.".formatted(manifest.id()));
       return;
     }
     try (StackRecords.Lock lock = folder.lock()) {
       load();
       if (progress.step().isAfter(Step.MOVE)) {
         throw new Failure(
-            "Cluster %s has moved to its own plane, and cannot delete itself."
+            "Cluster %s already manages itself, and cannot delete itself."
                 .formatted(manifest.id()),
-            "Move it to another plane with clusterctl move, and delete it there.");
+            "Move it to another management plane with clusterctl move, and delete it there.");
       }
       if (progress.step() != Step.START) {
         startCloud();
@@ -159,7 +159,7 @@ public final class Bootstrap {
       }
       discard();
     }
-    terminal.line("Cluster %s and the temporary plane are gone.".formatted(manifest.id()));
+    terminal.line("Deleted %s and the temporary management plane.".formatted(manifest.id()));
   }
 
   private void load() {
@@ -170,7 +170,7 @@ public final class Bootstrap {
     if (progress.simulated() != simulated
         || !progress.infrastructures().equals(manifest.infrastructures())) {
       throw new Failure(
-          "Cluster %s has begun on %s with --cloud %s."
+          "The bootstrap of cluster %s was started on %s with --cloud %s."
               .formatted(
                   manifest.id(),
                   String.join(", ", progress.infrastructures()),
@@ -182,8 +182,8 @@ public final class Bootstrap {
         && !new ExternalServers(stack).hasPostgres()
         && Files.notExists(folder.plane().data(Component.POSTGRES))) {
       throw new Failure(
-          "The data of the temporary plane is missing, and machines may exist.",
-          "Restore it, or clean up the cloud and remove " + shown(folder.root()));
+          "The temporary management plane's data is missing, and instances may still exist.",
+          "Restore it, or delete the cloud resources and remove " + shown(folder.root()));
     }
     store(progress);
   }
@@ -197,7 +197,7 @@ public final class Bootstrap {
                 simulated ? "simulated" : "real"));
     if (manifest.infrastructures().contains("aws") && access.credentials("aws").isEmpty()) {
       terminal.paragraph(
-          "Warning: the environment has no lasting AWS keys to copy. The cluster needs a static identity, or workers whose role may manage clusters.",
+          "Warning: the environment has no long-term AWS access keys to copy. The cluster needs a static identity, or workers whose IAM role can manage clusters.",
           0);
     }
   }
@@ -324,7 +324,7 @@ public final class Bootstrap {
     String version = Clusterctl.version();
     List<String> names = ContainerNodes.chooseImages(installer.listImages(), version);
     if (!names.isEmpty()) {
-      out.accept("making %d images for the nodes".formatted(names.size()));
+      out.accept("building %d images for the nodes".formatted(names.size()));
       new ImageBuild(stack.project(), target, version, out)
           .run(ImageBuild.Request.ofThisMachine(names));
     }
@@ -352,7 +352,7 @@ public final class Bootstrap {
     move(out);
     if (!clustersLeft().isEmpty()) {
       throw new Failure(
-          "The temporary plane still has the clusters " + String.join(", ", clustersLeft()) + ".",
+          "The temporary management plane still manages " + String.join(", ", clustersLeft()) + ".",
           "");
     }
   }
@@ -391,7 +391,7 @@ public final class Bootstrap {
   private void remove(Consumer<String> out) {
     if (!uid(follow(permanent(out)).until(Bootstrap::pending, out)).equals(progress.uid())) {
       throw new Failure(
-          "The new plane has another Cluster " + manifest.id() + " than the one made here.", "");
+          "The new management plane's Cluster " + manifest.id() + " has an unexpected UID.", "");
     }
     plane.stop();
     folder.deletePlane();
@@ -408,10 +408,10 @@ public final class Bootstrap {
       } catch (Failure notYet) {
         if (Instant.now().isAfter(end)) {
           throw new Failure(
-              notYet.getMessage(), "If the cluster is gone, remove " + shown(folder.root()));
+              notYet.getMessage(), "If the cluster no longer exists, remove " + shown(folder.root()));
         }
         if (first) {
-          out.accept("waiting for the new plane at " + api.server());
+          out.accept("waiting for the new management plane at " + api.server());
         }
         LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(2));
       }
@@ -422,7 +422,7 @@ public final class Bootstrap {
     if (progress.step() == Step.MOVE) {
       move(terminal::line, "--abort");
       if (!clustersLeft().contains(manifest.id())) {
-        throw new Failure("The cluster has moved already.", "Finish without --abort.");
+        throw new Failure("The cluster has already moved.", "Rerun without --abort to finish.");
       }
     }
     store(progress.at(Step.CREATE));
@@ -439,8 +439,8 @@ public final class Bootstrap {
     }
     if (!clustersLeft().isEmpty()) {
       throw new Failure(
-          "The temporary plane has other clusters: " + String.join(", ", clustersLeft()) + ".",
-          "Delete or move them first.");
+          "The temporary management plane also manages " + String.join(", ", clustersLeft()) + ".",
+          "Delete or move those clusters first.");
     }
   }
 
@@ -464,8 +464,8 @@ public final class Bootstrap {
     }
     List<String> lines = new ArrayList<>();
     lines.add(
-        "The same bootstrap command goes on"
-            + (needs(Step.START) ? "; with --abort it deletes the cluster." : "."));
+        "Run the same bootstrap command again to resume"
+            + (needs(Step.START) ? ", or add --abort to delete the cluster." : "."));
     if (plane.runs()) {
       lines.add("Temporary plane: --kubeconfig " + shown(folder.plane().adminKubeconfig()));
     }

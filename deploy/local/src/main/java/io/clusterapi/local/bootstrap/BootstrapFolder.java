@@ -73,7 +73,7 @@ public record BootstrapFolder(Path root) {
     try {
       return new StackRecords(new StateFolder(root)).lock();
     } catch (StartException held) {
-      throw new Failure("Another bootstrap of this cluster is running.", "Wait for it, or end it.");
+      throw new Failure("Another bootstrap of this cluster is running.", "Wait for it, or stop it.");
     }
   }
 
@@ -85,7 +85,7 @@ public record BootstrapFolder(Path root) {
     } catch (IOException e) {
       throw new Failure(
           "Cannot read " + progress() + ".",
-          "Restore it: it says which plane manages the cluster.");
+          "Restore it: it records which management plane owns the cluster.");
     }
   }
 

@@ -37,8 +37,8 @@ public final class BuiltInManifest {
             : List.of(environment, file);
     if (Values.from(values).apply("NETWORK_PLUGIN").filter("none"::equals).isPresent()) {
       throw new Failure(
-          "NETWORK_PLUGIN is none, but the plane's Pods need a network.",
-          "Choose a plug-in, or give a manifest that installs your own with -f.");
+          "NETWORK_PLUGIN is none, but the management plane's Pods need a CNI plugin.",
+          "Choose a CNI plugin, or use -f with a manifest that installs your own.");
     }
     if (asked.cloud == BootstrapOptions.Cloud.sim) {
       return recipe.strictBundle(values);
@@ -60,24 +60,27 @@ public final class BuiltInManifest {
     if (!ownServers
         && !BuiltInTemplates.read(cloud, CompleteFlavor.NAME).contains("${CLUSTER_NAME}-storage")) {
       throw new Failure(
-          "A cluster on %s has no volumes for the plane's Kafka and PostgreSQL.".formatted(cloud),
-          "Name your own servers after --, with --kafka and --postgres.\nOr give a manifest that installs a storage class with -f.");
+          ("A cluster on %s has no persistent volumes for the management plane's Kafka and"
+              + " PostgreSQL.").formatted(cloud),
+          "Specify your own servers after --, with --kafka and --postgres.\nOr use -f"
+              + " with a manifest that installs a StorageClass.");
     }
     if (options.matches(
         ".*--(kafka[= ]strimzi|postgres[= ]cloudnativepg|monitoring(=true)?)( .*)?")) {
       throw new Failure(
           "The built-in manifest installs no operator for Kafka, PostgreSQL or Prometheus.",
-          "Leave those options out, or give a manifest that installs them with -f.");
+          "Omit those options, or use -f with a manifest that installs the operators.");
     }
     if (!options.contains("--image-repository")) {
       throw new Failure(
-          "A real cluster needs a registry with the plane's images.",
+          "A real cluster needs a registry with the management plane's images.",
           "Run ./capi images --push REGISTRY, and add: -- --image-repository REGISTRY");
     }
     if (cloud.equals("aws") && access.credentials(cloud).isEmpty()) {
       throw new Failure(
-          "The environment has no lasting AWS keys for the new plane.",
-          "Set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, without a session token.\nOr give a manifest with an identity or a workers' role with -f.");
+          "The environment has no long-term AWS access keys for the new management plane.",
+          "Set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, without a session token.\nOr"
+              + " use -f with a manifest that has an identity or an IAM role for the workers.");
     }
   }
 }

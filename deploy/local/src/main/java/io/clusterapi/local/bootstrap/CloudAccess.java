@@ -45,7 +45,7 @@ final class CloudAccess {
     for (String key : keys) {
       if (!found.containsKey(key) && (!found.isEmpty() || taken.required())) {
         throw new Failure(
-            "The provider %s lacks %s.".formatted(provider, key),
+            "The provider %s requires %s, which is not set.".formatted(provider, key),
             "Set the environment variable %s.".formatted(ProviderCredentials.variable(key)));
       }
     }

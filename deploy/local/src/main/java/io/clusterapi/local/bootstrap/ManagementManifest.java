@@ -49,8 +49,8 @@ public record ManagementManifest(
                     .ifPresent(provider -> infrastructures.add(provider.name())));
     if (infrastructures.isEmpty()) {
       throw new Failure(
-          "The manifest has no object of a provider.",
-          "Add the infrastructure of Cluster %s, or its class with the templates.".formatted(name));
+          "The manifest has no infrastructure provider objects.",
+          "Add the infrastructure of Cluster %s, or its ClusterClass and templates.".formatted(name));
     }
     return new ManagementManifest(
         bundle, checked(cluster, "namespace", "default"), name, infrastructures);

@@ -97,6 +97,6 @@ record ScalingCheck(ClusterFollower cluster, Consumer<String> progress) {
 
   private static MachineGroup workers(ClusterObjects objects, Intent intent) {
     return MachineGroup.find(objects, intent.group())
-        .orElseThrow(() -> new Failure(intent.group() + " is gone.", ""));
+        .orElseThrow(() -> new Failure(intent.group() + " no longer exists.", ""));
   }
 }

@@ -27,7 +27,7 @@ final class SimulatedCloud {
         && !records.recorded().contains(Component.SIMULATOR)
         && Files.notExists(asked.state().data(Component.SIMULATOR))) {
       throw new Failure(
-          "The local stack runs with real clouds.",
+          "The local stack is running with real clouds.",
           "Add --cloud real, or stop it first: ./capi down");
     }
     Map<Component, Integer> ports = new TreeMap<>(asked.ports());

@@ -2,12 +2,12 @@ package io.clusterapi.local.bootstrap;
 
 /** The steps of a bootstrap, in order. */
 enum Step {
-  START("Start the temporary plane"),
+  START("Start the temporary management plane"),
   CREATE("Create the cluster"),
   INSTALL("Install the services in the cluster"),
-  MOVE("Move the cluster to its own plane"),
+  MOVE("Move the management plane into the cluster"),
   CHECK("Check that it manages itself"),
-  REMOVE("Remove the temporary plane");
+  REMOVE("Remove the temporary management plane");
 
   private final String title;
 

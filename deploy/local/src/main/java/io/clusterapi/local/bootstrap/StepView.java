@@ -35,8 +35,8 @@ final class StepView implements AutoCloseable {
   }
 
   synchronized void skip(Step step) {
-    results.put(step, "done before");
-    show(step.title() + ": done before");
+    results.put(step, "already done");
+    show(step.title() + ": already done");
   }
 
   synchronized void begin(Step step) {

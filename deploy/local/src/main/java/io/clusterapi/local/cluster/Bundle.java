@@ -56,7 +56,7 @@ public record Bundle(List<ObjectNode> objects) {
             .map(ManifestObject::tree)
             .toList();
     if (objects.isEmpty()) {
-      throw new Failure("There is no object in it.", "Give a file with at least one manifest.");
+      throw new Failure("The file has no objects.", "Give a file with at least one manifest.");
     }
     return new Bundle(objects);
   }
@@ -187,7 +187,7 @@ public record Bundle(List<ObjectNode> objects) {
             })) {
       if (!gone.await(within.toMillis(), TimeUnit.MILLISECONDS)) {
         throw new Failure(
-            "%s is not gone after %d s.".formatted(name(object), within.toSeconds()),
+            "%s still exists after %d s.".formatted(name(object), within.toSeconds()),
             api.get(apiVersion, kind, namespace, name)
                 .filter(found -> kind.equals("Cluster"))
                 .map(cluster -> Waits.find(cluster, new ApiWaitSource(api), Instant.now()))

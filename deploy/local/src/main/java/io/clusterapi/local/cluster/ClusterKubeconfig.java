@@ -44,12 +44,12 @@ public record ClusterKubeconfig(Path file, Optional<String> hiddenName) {
       throw api.get("cluster.x-k8s.io/v1beta2", "Cluster", namespace, name).isEmpty()
           ? new Failure(
               "There is no cluster %s/%s.".formatted(namespace, name),
-              "See those there are: kubectl --kubeconfig %s get clusters -A"
+              "List the clusters: kubectl --kubeconfig %s get clusters -A"
                   .formatted(ShellWord.of(state.adminKubeconfig())))
           : new Failure(
               "The cluster %s/%s has no kubeconfig yet: its control plane is still being prepared."
                   .formatted(namespace, name),
-              "See how far it is: kubectl --kubeconfig %s describe cluster -n %s %s"
+              "Check its progress: kubectl --kubeconfig %s describe cluster -n %s %s"
                   .formatted(ShellWord.of(state.adminKubeconfig()), namespace, name));
     }
     String given =

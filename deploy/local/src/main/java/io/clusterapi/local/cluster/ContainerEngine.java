@@ -28,7 +28,7 @@ public final class ContainerEngine {
       """
       Start Docker Desktop or "podman machine". On Linux, join the group docker, or start Podman's API:
         systemctl start podman.socket
-      DOCKER_HOST names another engine. Without an engine, make a simulated cluster: ./capi quickstart\
+      Set DOCKER_HOST to use another engine. Without one, create a simulated cluster: ./capi quickstart\
       """;
 
   private ContainerEngine() {}
@@ -45,9 +45,11 @@ public final class ContainerEngine {
   public static void requireVisibleContainers(String host) {
     if (EngineInfo.hidesContainers(inspect(host))) {
       throw new Failure(
-          "The engine at %s hides the containers' addresses, and a cluster that manages itself needs them."
+          ("The container engine at %s does not expose container IP addresses, which a"
+              + " self-hosted cluster needs.")
               .formatted(host),
-          "Use Docker Engine or Podman as root on Linux, or keep the services here: ./capi quickstart --infrastructure docker");
+          "Use Docker Engine or Podman as root on Linux, or keep the management plane on"
+              + " this machine: ./capi quickstart --infrastructure docker");
     }
   }
 
@@ -57,8 +59,8 @@ public final class ContainerEngine {
         .ifPresent(
             obstacle -> {
               throw new Failure(
-                  "Real nodes cannot run on the engine at %s: it %s.".formatted(host, obstacle),
-                  "Correct that, or name another engine in DOCKER_HOST.");
+                  "Real nodes cannot run on the container engine at %s: it %s.".formatted(host, obstacle),
+                  "Fix that, or set DOCKER_HOST to another engine.");
             });
     return info;
   }
@@ -74,7 +76,7 @@ public final class ContainerEngine {
     } catch (ExecutionException e) {
       throw noEngine(host, e.getCause().getMessage());
     } catch (TimeoutException e) {
-      throw noEngine(host, "no answer within " + PATIENCE_SECONDS + " s");
+      throw noEngine(host, "no response within " + PATIENCE_SECONDS + " s");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new Failure("Interrupted.", "");
@@ -114,7 +116,7 @@ public final class ContainerEngine {
       String[] answer = new String(bytes, StandardCharsets.UTF_8).split("\r\n\r\n", 2);
       String status = answer[0].lines().findFirst().orElse("nothing");
       if (answer.length < 2 || !status.matches("HTTP/\\S+ 200\\b.*")) {
-        throw new IOException("GET /info got " + status);
+        throw new IOException("GET /info returned " + status);
       }
       return Mapper.json().readTree(answer[1]);
     }

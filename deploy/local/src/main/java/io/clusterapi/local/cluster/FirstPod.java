@@ -74,7 +74,8 @@ public final class FirstPod {
             () ->
                 new Failure(
                     "The cluster is ready, but it has no default storage class.",
-                    "Use a node image that has /kind/manifests/default-storage.yaml, or apply a class."));
+                    "Use a node image that has /kind/manifests/default-storage.yaml, or"
+                        + " apply a StorageClass."));
   }
 
   private static String manifest() {

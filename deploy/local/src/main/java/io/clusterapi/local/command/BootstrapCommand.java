@@ -35,12 +35,12 @@ final class BootstrapCommand implements Runnable {
       }
     }
     if (options.timeout < 1) {
-      throw new Failure("--timeout is " + options.timeout + ".", "Give at least 1 second.");
+      throw new Failure("--timeout is " + options.timeout + ".", "Specify at least 1 second.");
     }
     if (capi.installation().isPresent()) {
       throw new Failure(
           "A bootstrap cannot use the installation's state directory.",
-          "Name another directory in CAPI_LOCAL_STATE.");
+          "Set CAPI_LOCAL_STATE to another directory.");
     }
     Options stack = Options.of(capi.project(), capi.settings());
     Bootstrap bootstrap =

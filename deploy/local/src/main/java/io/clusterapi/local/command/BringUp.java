@@ -89,7 +89,7 @@ final class BringUp {
 
     if (running.containsAll(options.components())
         && FurtherReplicas.missing(running, options).isEmpty()) {
-      terminal.line("The stack runs already.");
+      terminal.line("The stack is already running.");
     } else {
       complete(running);
     }
@@ -107,7 +107,9 @@ final class BringUp {
     }
     if (!secure && broker.isEmbedded() && !options.components().contains(Component.SIMULATOR)) {
       terminal.line(
-          "warning: Every user of this machine can act as an administrator through the broker. To require logins, set %s=true in capi.properties, and restart the stack."
+          ("warning: Every user of this machine can act as an administrator through the"
+              + " Kafka broker. To require authentication, set %s=true in capi.properties, and"
+              + " restart the stack.")
               .formatted(AccessSettings.SECURE));
     }
   }
@@ -116,7 +118,7 @@ final class BringUp {
     Set<Component> missing = new TreeSet<>(options.components());
     missing.removeAll(running);
     terminal.line(
-        "The stack runs without %s. Starting what is missing."
+        "The stack is running without %s. Starting the missing components."
             .formatted(
                 Stream.concat(
                         missing.stream().map(Component::id),
@@ -163,9 +165,9 @@ final class BringUp {
             "The stack is ready after %.1f s.",
             Duration.between(begin, Instant.now()).toMillis() / 1000.0));
     if (options.training()) {
-      terminal.line("The first ./capi down takes longer: it prepares faster starts.");
+      terminal.line("The first ./capi down takes longer: it writes archives that speed up startup.");
     } else if (!Training.isDone(options)) {
-      terminal.line("For starts in half the time, once after each build: ./capi build");
+      terminal.line("To halve the startup time, run once after each build: ./capi build");
     }
     return stack;
   }

@@ -40,7 +40,7 @@ final class BuildCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Instant start = Instant.now();
-    capi.terminal().line("Preparing fast starts (once for each build).");
+    capi.terminal().line("Preparing class-data archives for faster startup (once per build).");
     Consumer<String> out = capi.terminal()::line;
     boolean made = Training.run(capi.project(), !separate, BuildCommand::work, out);
     capi.terminal()

@@ -25,7 +25,7 @@ final class CaCommand implements Runnable {
     Options options = capi.preparedOptions();
     if (topics && options.access().kafkaAddress().isEmpty()) {
       throw new Failure(
-          "The topics are not open to other hosts.",
+          "The Kafka topics are not exposed to other hosts.",
           "Set %s to HOST:PORT.".formatted(AccessSettings.KAFKA_ADDRESS));
     }
     Optional<String> ca =
@@ -35,8 +35,9 @@ final class CaCommand implements Runnable {
             ca.orElseThrow(
                     () ->
                         new Failure(
-                            "The CA of your certificate is not known here, so clients use their own trust store.",
-                            "If it is a private CA, name its file in %s."
+                            "No CA is configured for your certificate, so clients use"
+                                + " their own trust store.",
+                            "If it is a private CA, set %s to its file."
                                 .formatted(AccessSettings.CA_FILE)))
                 .strip());
   }

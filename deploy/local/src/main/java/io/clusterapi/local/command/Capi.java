@@ -117,8 +117,9 @@ public final class Capi implements Runnable {
   void rejectOnInstallation(String systemctlVerb) {
     if (installation().isPresent()) {
       throw new Failure(
-          "systemd runs this server's installation.",
-          "Use: sudo systemctl %s capi.target\nFor a separate stack, name a directory in CAPI_LOCAL_STATE."
+          "This server's installation is managed by systemd.",
+          ("Use: sudo systemctl %s capi.target\nFor a separate stack, set CAPI_LOCAL_STATE"
+              + " to a directory.")
               .formatted(systemctlVerb));
     }
   }
@@ -127,8 +128,8 @@ public final class Capi implements Runnable {
   Failure notRunning() {
     return installation().isPresent()
         ? new Failure(
-            "The installation does not run.", "Start it: sudo systemctl start capi.target")
-        : new Failure("The stack does not run.", "Start it: ./capi up --detach");
+            "The installation is not running.", "Start it: sudo systemctl start capi.target")
+        : new Failure("The stack is not running.", "Start it: ./capi up --detach");
   }
 
   /** Where commands write kubeconfigs. On an installation, that is the caller's own directory. */

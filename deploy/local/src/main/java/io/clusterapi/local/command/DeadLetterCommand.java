@@ -50,7 +50,7 @@ final class DeadLetterCommand implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        spec.commandLine(), "Say what to do, for example: ./capi dlq list");
+        spec.commandLine(), "Specify a subcommand, for example: ./capi dlq list");
   }
 
   @Command(
@@ -84,7 +84,7 @@ final class DeadLetterCommand implements Runnable {
     Redriven redriven = with(box -> box.redrive(chosen()));
     capi.terminal()
         .line(
-            "%d %s published again. Records that are refused again are in: ./capi dlq list"
+            "%d %s published again. To list any that are rejected again: ./capi dlq list"
                 .formatted(redriven.published(), records(redriven.published())));
     if (redriven.outdated() > 0) {
       capi.terminal()
@@ -118,7 +118,7 @@ final class DeadLetterCommand implements Runnable {
     if (topic != null && Topics.named(topic) == null) {
       throw new Failure(
           "There is no topic '%s'.".formatted(topic),
-          "There are: "
+          "Choose from: "
               + Topics.ALL.stream().map(each -> each.name()).collect(Collectors.joining(", ")));
     }
     return Optional.ofNullable(topic);

@@ -57,8 +57,8 @@ final class EventsCommand implements Callable<Integer> {
       throw new Failure(
           cluster == null
               ? "Nothing has happened yet."
-              : "There are no events of a cluster '%s'.".formatted(cluster),
-          "See which there are: kubectl get clusters --all-namespaces");
+              : "There are no events for cluster '%s'.".formatted(cluster),
+          "List the clusters: kubectl get clusters --all-namespaces");
     }
     return 0;
   }

@@ -135,7 +135,7 @@ final class InstallCommand implements Callable<Integer> {
         new StartMonitor(plan.installation(), terminal::line).awaitHealthy(plan.options());
     if (!troubles.isEmpty()) {
       throw new Failure(
-          "The installation runs, but is not healthy:\n" + String.join("\n", troubles),
+          "The installation is running, but is not healthy:\n" + String.join("\n", troubles),
           "Fix the cause, and check with: sudo capi status");
     }
     CloudChoice clouds = CloudChoice.of(plan.options());
@@ -154,7 +154,7 @@ final class InstallCommand implements Callable<Integer> {
   private static void requirePackage(Capi capi) {
     if (!ProgramFiles.isPackage(capi.project())) {
       throw new Failure(
-          "A checkout cannot be installed.",
+          "A source checkout cannot be installed.",
           "Build a package with ./capi package, and run this command from it.");
     }
   }

@@ -38,7 +38,7 @@ final class KafkaBroker {
     } catch (KafkaException e) {
       throw new Failure(
           "The broker at %s does not answer: %s".formatted(address, e.getMessage()),
-          "See what runs: ./capi status");
+          "Check the components: ./capi status");
     }
   }
 

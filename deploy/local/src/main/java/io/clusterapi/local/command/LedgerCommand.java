@@ -50,7 +50,7 @@ final class LedgerCommand implements Callable<Integer> {
     ProcessRecord simulator = new StackRecords(capi.state()).running().get(Component.SIMULATOR);
     if (simulator == null) {
       throw new Failure(
-          "The simulator does not run, and with real clouds there is no ledger.",
+          "The simulator is not running. Only simulated clouds have a ledger.",
           "Start it: ./capi up --detach");
     }
     List<JsonNode> entries = LedgerReader.read(simulator.port(), live);

@@ -96,7 +96,7 @@ final class LogsCommand implements Callable<Integer> {
     }
     if (shown == 0 && !follow) {
       capi.terminal()
-          .line("Nothing of level %s or above. More: --level INFO".formatted(least(several)));
+          .line("No log entries at level %s or above. For more, add --level INFO".formatted(least(several)));
     }
     if (follow) {
       BiConsumer<Component, String> show =
@@ -131,7 +131,7 @@ final class LogsCommand implements Callable<Integer> {
             () ->
                 new Failure(
                     "There is no service '%s'.".formatted(service),
-                    "There are: "
+                    "Choose from: "
                         + Component.values().stream()
                             .map(Component::id)
                             .collect(Collectors.joining(", "))));

@@ -19,7 +19,7 @@ final class NextSteps {
         "Use kubectl     export KUBECONFIG=%s"
             .formatted(shown(options.project(), options.state().adminKubeconfig())));
     printLink(terminal, options);
-    terminal.line("Look, stop      ./capi status   ./capi logs   ./capi down");
+    terminal.line("Status, stop    ./capi status   ./capi logs   ./capi down");
   }
 
   /** It prints no sign-in link, since the output of an installation often ends up in a log. */
@@ -36,10 +36,10 @@ final class NextSteps {
     try {
       String link = PageCommand.createLink(ApiClient.of(options.state().adminKubeconfig()));
       terminal.line("In a browser    " + link);
-      terminal.line("                It signs in once. For a new link: ./capi page");
+      terminal.line("                The link works once. For a new link: ./capi page");
     } catch (Failure refused) {
       // The stack works without the page, which may be turned off.
-      terminal.line("In a browser    The gateway made no link. To see why: ./capi page");
+      terminal.line("In a browser    No sign-in link is available. To see why: ./capi page");
     }
   }
 

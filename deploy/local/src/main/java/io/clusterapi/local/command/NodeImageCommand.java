@@ -15,6 +15,6 @@ import picocli.CommandLine.Command;
 final class NodeImageCommand implements Runnable {
   @Override
   public void run() {
-    throw new Failure("The launcher does not make node images.", "Run: ./capi node-image");
+    throw new Failure("The launcher does not build node images.", "Run: ./capi node-image");
   }
 }

@@ -56,7 +56,7 @@ final class PackageCommand implements Callable<Integer> {
     }
     if (!Training.findStale(capi.project()).isEmpty()) {
       capi.terminal()
-          .line("This build outdated the fast starts. To prepare them again: ./capi build");
+          .line("This build invalidated the class-data archives. To recreate them: ./capi build");
     }
     return 0;
   }
@@ -72,7 +72,7 @@ final class PackageCommand implements Callable<Integer> {
     if (!Files.exists(billOfMaterials)) {
       throw new Failure(
           "There is no bill of materials in %s.".formatted(billOfMaterials),
-          "In a checkout ./capi package makes it; a package cannot be packed again.");
+          "Run ./capi package in a source checkout; a package cannot be repackaged.");
     }
     return billOfMaterials;
   }

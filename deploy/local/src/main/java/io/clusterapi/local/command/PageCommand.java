@@ -21,15 +21,16 @@ final class PageCommand implements Callable<Integer> {
       capi.terminal().line(createLink(api));
     } catch (Failure refused) {
       throw new Failure(
-          "The gateway made no link. " + refused.getMessage(),
-          "Check that capi.page.enabled is not false, and that cluster-svc runs: ./capi status");
+          "The gateway did not create a sign-in link. " + refused.getMessage(),
+          "Check that capi.page.enabled is not false, and that cluster-svc is running:"
+              + " ./capi status");
     }
     return 0;
   }
 
   /** Asks the gateway for a link that signs in the client's user. */
   static String createLink(ApiClient api) {
-    return api.post("/auth/links", Mapper.json().createObjectNode(), "make a link to the page")
+    return api.post("/auth/links", Mapper.json().createObjectNode(), "create a sign-in link for the web UI")
         .path("url")
         .asText();
   }

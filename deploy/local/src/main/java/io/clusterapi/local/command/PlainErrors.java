@@ -47,7 +47,7 @@ final class PlainErrors implements IExecutionExceptionHandler {
   private String unexpected(Exception failure) {
     String what =
         failure.getMessage() == null
-            ? PlainWords.known(failure).orElse("This is a fault of the product.")
+            ? PlainWords.known(failure).orElse("This is a bug in the product.")
             : PlainWords.withoutClasses(failure.getMessage()) + PlainWords.inBrackets(failure);
     // A full disk or a missing permission is no bug.
     if (failure instanceof UncheckedIOException && PlainWords.known(failure).isPresent()) {

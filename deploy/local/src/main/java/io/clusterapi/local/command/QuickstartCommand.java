@@ -199,7 +199,7 @@ final class QuickstartCommand implements Callable<Integer> {
     }
     if (!options.components().contains(Component.provider(infrastructure))) {
       throw new Failure(
-          "The installation lacks the provider %s.".formatted(infrastructure),
+          "The installation does not include the provider %s.".formatted(infrastructure),
           "Choose another with --infrastructure, or add it: sudo capi install --infrastructure "
               + infrastructure);
     }
@@ -226,7 +226,7 @@ final class QuickstartCommand implements Callable<Integer> {
     if (stored.isPresent()) {
       return stored
           .filter(cluster -> !cluster.at("/metadata/labels").has(CompleteFlavor.LABEL))
-          .map(cluster -> "The cluster exists without add-ons, and gets none.");
+          .map(cluster -> "The cluster already exists without add-ons, so none are installed.");
     }
     List<String> missing = simulated() ? List.of() : recipe().findMissingAddonValues(chosen());
     if (!missing.isEmpty()) {
@@ -235,7 +235,7 @@ final class QuickstartCommand implements Callable<Integer> {
               .formatted(String.join(" and ", missing)));
     }
     return simulated() && !options.isOnlySimulated()
-        ? Optional.of("This stack also makes real clusters, so it serves no simulated add-ons.")
+        ? Optional.of("This stack also manages real clusters, so simulated add-ons are unavailable.")
         : Optional.empty();
   }
 
@@ -278,7 +278,7 @@ final class QuickstartCommand implements Callable<Integer> {
                     new Failure(
                         "The Nodes are ready, but Service hello has not answered for %d s."
                             .formatted(timeout),
-                        "See which Pod does not run: kubectl --kubeconfig %s get pods -A"
+                        "See which Pod is not running: kubectl --kubeconfig %s get pods -A"
                             .formatted(NextSteps.shown(capi.project(), kubeconfig))));
     capi.terminal().line("http://hello    " + answer);
     capi.terminal().line("Storage class   " + pod.defaultStorageClass());
@@ -305,7 +305,7 @@ final class QuickstartCommand implements Callable<Integer> {
       throw new Failure(
           "Cluster %s/%s is not ready, and nothing has changed for %d s."
               .formatted(namespace, name, timeout),
-          ClusterWait.explain(api, recipe) + "\nThe services' logs tell more: ./capi logs");
+          ClusterWait.explain(api, recipe) + "\nFor details, see the logs: ./capi logs");
     }
   }
 
@@ -313,8 +313,8 @@ final class QuickstartCommand implements Callable<Integer> {
     capi.terminal()
         .line(
             """
-            Only the cloud's DNS knows %s,
-            so this file has its address. To write it again:
+            Only the cloud's DNS resolves %s,
+            so this file uses its IP address. To write it again:
             ./capi kubeconfig %s%s\
             """
                 .formatted(
@@ -323,6 +323,6 @@ final class QuickstartCommand implements Callable<Integer> {
 
   private void sayEnded(String component) {
     capi.terminal()
-        .line("%s ended on its own. See why: ./capi logs %s".formatted(component, component));
+        .line("%s exited unexpectedly. See why: ./capi logs %s".formatted(component, component));
   }
 }

@@ -56,7 +56,7 @@ final class RunCommand implements Callable<Integer> {
             .flatMap(ProcessIdentity::of);
     if (script.isEmpty() || !installation.host().user().equals(InstallLayout.USER)) {
       throw new Failure(
-          "Only an installation's units run this command, as the user capi.",
+          "Only an installation's systemd units run this command, as the user capi.",
           "Start them: sudo systemctl start capi.target");
     }
     UpgradeRecord.requireNoOpenRestore(installation.layout());

@@ -106,7 +106,7 @@ final class ServerCommand {
     if (file != null) {
       if (Files.notExists(file)) {
         throw new Failure(
-            "The file of --key-file does not exist.", "Name a file that holds the key.");
+            "The file given in --key-file does not exist.", "Name a file that holds the key.");
       }
       return SettingsFile.read(file).text();
     }

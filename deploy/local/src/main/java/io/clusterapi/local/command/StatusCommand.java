@@ -38,7 +38,7 @@ final class StatusCommand implements Callable<Integer> {
       return showInstallation(capi.server(), all) ? 0 : 1;
     }
     if (all.stream().allMatch(each -> each.condition() == ComponentStatus.Condition.STOPPED)) {
-      capi.terminal().line("Nothing runs. Start it: ./capi up --detach");
+      capi.terminal().line("Nothing is running. Start it: ./capi up --detach");
       return 1;
     }
     boolean anyRuns =
@@ -50,7 +50,8 @@ final class StatusCommand implements Callable<Integer> {
     if (!anyRuns) {
       capi.terminal()
           .line(
-              "Nothing runs: an earlier stack ended without ./capi down. Start it again: ./capi up --detach");
+              "Nothing is running: an earlier stack stopped without ./capi down. Start it"
+                  + " again: ./capi up --detach");
       return 1;
     }
     capi.terminal().line(table(all));
@@ -119,7 +120,7 @@ final class StatusCommand implements Callable<Integer> {
           all = false;
           capi.terminal()
               .line(
-                  "%s has ended. See its log: %s"
+                  "%s has exited. See its log: %s"
                       .formatted(replica.id(), replica.log(capi.state())));
         }
       }

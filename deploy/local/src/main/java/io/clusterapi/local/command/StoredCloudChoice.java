@@ -55,7 +55,7 @@ final class StoredCloudChoice {
     CloudChoice chosen = choose(asked, implied);
     if (running.isPresent() && running.get() != chosen) {
       throw new Failure(
-          "The stack runs with %s clouds.".formatted(running.get().adjective()),
+          "The stack is running with %s clouds.".formatted(running.get().adjective()),
           "Use --cloud %s, or stop it first: ./capi down".formatted(running.get()));
     }
     return store(chosen);
@@ -107,7 +107,8 @@ final class StoredCloudChoice {
       throw Text.failure(
           "The state directory has clusters in %s clouds: %s."
               .formatted(actual.adjective(), clusters),
-          "Use --cloud %s. For %s clouds, delete these clusters first, or name another directory in CAPI_LOCAL_STATE."
+          ("Use --cloud %s. For %s clouds, delete these clusters first, or set"
+              + " CAPI_LOCAL_STATE to another directory.")
               .formatted(actual, wanted.get().adjective()));
     }
     return actual;

@@ -92,7 +92,7 @@ final class TopicUserCommand {
     }
     if (!broker.requiresLogin()) {
       throw new Failure(
-          "The broker needs no login, so it has no users.",
+          "The broker does not require authentication, so it has no users.",
           "Set %s=true in capi.properties, and restart the stack."
               .formatted(AccessSettings.SECURE));
     }

@@ -136,7 +136,8 @@ final class UpCommand implements Callable<Integer> {
   private synchronized void ended(Component component, int exitCode) {
     capi.terminal()
         .line(
-            "%s ended on its own (exit code %d).%nSee why: ./capi logs %s   Start it again: ./capi up --detach"
+            ("%s exited unexpectedly (exit code %d).%nSee why: ./capi logs %s   Start it"
+                + " again: ./capi up --detach")
                 .formatted(component.id(), exitCode, component.id()));
     alive.remove(component);
     if (alive.isEmpty()) {

@@ -63,8 +63,8 @@ final class UpgradeCommand {
     if (capi.installation().isPresent()) {
       if (cloud != null && cloud != CloudChoice.of(installation().options())) {
         throw new Failure(
-            "--cloud: an upgrade keeps an installation's clouds.",
-            "Change them with: sudo capi install --cloud " + cloud);
+            "--cloud: an upgrade cannot switch between simulated and real clouds.",
+            "To switch, run: sudo capi install --cloud " + cloud);
       }
       installationUpgrade().apply(allowOutage);
       return;

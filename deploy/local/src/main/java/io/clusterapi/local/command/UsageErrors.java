@@ -15,7 +15,7 @@ final class UsageErrors implements IParameterExceptionHandler {
     err.println("error: " + what(failure, command));
     if (!UnmatchedArgumentException.printSuggestions(failure, err)) {
       err.println(
-          "See how it is used: %s --help".formatted(command.getCommandSpec().qualifiedName()));
+          "For usage, run: %s --help".formatted(command.getCommandSpec().qualifiedName()));
     }
     err.flush();
     return command.getCommandSpec().exitCodeOnInvalidInput();

@@ -267,7 +267,7 @@ public final class DeadLetterBox {
         each.get();
       } catch (ExecutionException e) {
         throw new IllegalStateException(
-            "Kafka did not take a record: " + e.getCause().getMessage(), e.getCause());
+            "Kafka did not accept a record: " + e.getCause().getMessage(), e.getCause());
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         throw new IllegalStateException("interrupted while publishing", e);

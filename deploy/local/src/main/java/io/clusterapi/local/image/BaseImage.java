@@ -56,11 +56,11 @@ record BaseImage(Path file, String architecture, String java, int javaVersion) {
     } catch (IOException e) {
       throw new Failure(
           "The base image %s cannot be read: %s.".formatted(file, e.getMessage()),
-          "Name an image of a registry, or a file that docker save has written.");
+          "Specify an image in a registry, or a file written by docker save.");
     }
     throw new Failure(
         "The base image %s has no Java runtime: there is no bin/java in it.".formatted(file),
-        "Name an image with Java 17 or newer by --base.");
+        "Set --base to an image with Java 17 or newer.");
   }
 
   /** Saves an image of a registry to a file of the folder. */
@@ -80,7 +80,7 @@ record BaseImage(Path file, String architecture, String java, int javaVersion) {
     } catch (InvalidImageReferenceException e) {
       throw new Failure(
           "\"%s\" is neither a file nor the name of an image.".formatted(name),
-          "Name an image with Java 17 or newer by --base.");
+          "Set --base to an image with Java 17 or newer.");
     }
   }
 

@@ -36,7 +36,7 @@ record ClassData(Path java, Path programs) {
       }
       return Integer.parseInt(version) < MOVABLE
           ? Optional.of(
-              "Java %s needs the programs at one place, newer ones do not".formatted(version))
+              "Java %s cannot use an archive after the programs move; newer versions can".formatted(version))
           : Optional.empty();
     } catch (IOException e) {
       return Optional.of("its Java does not run on this machine");

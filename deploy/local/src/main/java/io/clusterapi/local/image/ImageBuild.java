@@ -56,9 +56,9 @@ public record ImageBuild(Path project, Path folder, String version, Consumer<Str
         if (STAND_INS.contains(name)) {
           if (!bases.equals(List.of(THIS_MACHINE)) || registry != null) {
             throw new Failure(
-                "The stand-in for %s is made of this machine's files, and is not pushed."
+                "The test image for %s is built from this machine's files, and cannot be pushed."
                     .formatted(name),
-                "Give --base " + THIS_MACHINE + ", and no --push.");
+                "Use --base " + THIS_MACHINE + ", and omit --push.");
           }
         } else if (!programs().contains(name)) {
           throw new Failure(
@@ -111,7 +111,7 @@ public record ImageBuild(Path project, Path folder, String version, Consumer<Str
       throw new UncheckedIOException("Cannot write into " + folder, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new Failure("The images are not complete: it was interrupted.", "");
+      throw new Failure("The image build was interrupted.", "");
     }
   }
 
@@ -135,7 +135,7 @@ public record ImageBuild(Path project, Path folder, String version, Consumer<Str
 
   private void sayWhatToDoNext(String registry, List<String> names, List<BaseImage> bases) {
     if (bases.size() > 1) {
-      said.accept("Join the images of each program, so that every node finds its own:");
+      said.accept("Combine each program's images into a multi-architecture image:");
       for (String name : names) {
         String image = "%s/clusterapi/capi-%s:%s".formatted(registry, name, version);
         said.accept(
@@ -184,10 +184,11 @@ public record ImageBuild(Path project, Path folder, String version, Consumer<Str
               .formatted(base.architecture(), obstacle.get()));
     } else {
       said.accept(
-          "Running all programs once on the Java of the base, for their class-data archives.");
+          "Running all programs once with the base image's Java, to create their"
+              + " class-data archives.");
       Path log = folder.resolve("class-data.log");
       if (!classes.write(log)) {
-        throw new Failure("The programs do not run on the Java of the base.", "See " + log + ".");
+        throw new Failure("The programs do not run with the base image's Java.", "See " + log + ".");
       }
     }
     return classes;

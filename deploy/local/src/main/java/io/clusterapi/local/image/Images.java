@@ -141,8 +141,8 @@ record Images(Path programs, String version, BaseImage base, Registry registry) 
       registry.run(image, target.of(name));
     } catch (InvalidImageReferenceException e) {
       throw new Failure(
-          "That is no address of a registry: " + e.getInvalidReference() + ".",
-          "Give one such as registry.example.org/team.");
+          "Invalid registry address: " + e.getInvalidReference() + ".",
+          "Use an address such as registry.example.org/team.");
     }
   }
 

@@ -36,7 +36,7 @@ final class MachineBase {
       throw new Failure(
           "The Java of this machine is for %s, and an image needs one for Linux."
               .formatted(System.getProperty("os.name")),
-          "Make the images with ./capi images and another --base.");
+          "Build the images with ./capi images and another --base.");
     }
     Path home = Path.of(System.getProperty("java.home")).toRealPath();
     Predicate<Path> used = file -> !UNUSED.matcher(file.getFileName().toString()).matches();

@@ -24,7 +24,7 @@ record Registry(Path cache) {
               .setApplicationLayersCache(cache));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new Failure("The images are not complete: it was interrupted.", "");
+      throw new Failure("The image build was interrupted.", "");
     } catch (RegistryException
         | IOException
         | CacheDirectoryCreationException
@@ -32,7 +32,7 @@ record Registry(Path cache) {
       Throwable cause = e instanceof ExecutionException && e.getCause() != null ? e.getCause() : e;
       throw new Failure(
           "An image could not be read or written: %s.".formatted(cause.getMessage()),
-          "Without a registry, name a file that docker save has written by --base.");
+          "Without a registry, set --base to a file written by docker save.");
     }
   }
 }

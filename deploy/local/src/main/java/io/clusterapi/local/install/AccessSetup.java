@@ -19,7 +19,8 @@ public final class AccessSetup implements InstallStep {
     AccessSettings access = plan.options().access();
     if (!access.secure()) {
       preflight.problem(
-          "%s is not true, but an installation always requires credentials. Remove it, and give each program a login with: capi topic-user create"
+          ("%s is not true, but an installation always requires credentials. Remove it,"
+              + " and create a Kafka user for each program with: capi topic-user create")
               .formatted(AccessSettings.SECURE));
     }
     for (String key :
@@ -57,7 +58,7 @@ public final class AccessSetup implements InstallStep {
             .toList();
     if (files.size() == 1) {
       preflight.problem(
-          "%s and %s belong together. Set both or neither."
+          "%s and %s must be set together. Set both or neither."
               .formatted(CertificateFiles.CERTIFICATE, CertificateFiles.KEY));
     } else if (Stream.concat(files.stream(), access.caFile().stream()).allMatch(Files::exists)) {
       // SettingChecks reports a missing file, unless a takeover brings it.

@@ -35,12 +35,12 @@ public final class BackupSetup implements InstallStep {
                 .formatted(DIRECTORY, BUCKET));
       }
     } else if (plan.setting(DIRECTORY).isEmpty()) {
-      preflight.warning("Scheduled backups are off, since %s is empty.".formatted(DIRECTORY));
+      preflight.warning("Scheduled backups are disabled, since %s is empty.".formatted(DIRECTORY));
       findKey(plan, "capi.backup.")
           .ifPresent(
               key ->
                   preflight.problem(
-                      "%s is set, but backups are off. Remove it, or set %s."
+                      "%s is set, but backups are disabled. Remove it, or set %s."
                           .formatted(key, DIRECTORY)));
     }
     plan.setting(PASSPHRASE)
@@ -75,7 +75,8 @@ public final class BackupSetup implements InstallStep {
             place ->
                 List.of(
                     "Backups         " + place,
-                    "                Copy %s to a safe place. No backup opens without it."
+                    ("                Copy %s to a safe place. Backups cannot be decrypted"
+                        + " without it.")
                         .formatted(plan.setting(PASSPHRASE).orElseThrow())))
         .orElse(List.of());
   }

@@ -50,7 +50,7 @@ public record InstallPlanner(
       settings = takeover.get().addSettingsTo(settings, preflight);
     } else if (Files.exists(Takeover.marker(layout))) {
       preflight.problem(
-          "A takeover was interrupted. Repeat it with --from "
+          "The takeover of a local stack was interrupted. Repeat it with --from "
               + ShellWord.of(SettingsFile.read(Takeover.marker(layout)).text().strip()));
     } else if (!installation.exists()
         && Files.exists(release.source().resolve("capi.properties"))) {

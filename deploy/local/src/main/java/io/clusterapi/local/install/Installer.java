@@ -110,12 +110,13 @@ public record Installer(Installation installation, List<InstallStep> steps, Cons
   private String withdraw(InstallPlan plan, SettingsFile edited, SettingsFile applied) {
     installation.systemd().remove();
     if (plan.takeover().isPresent() && !plan.takeover().get().cancel()) {
-      return "The data is taken over, but no unit is installed. Correct %s, and run: sudo capi install"
+      return ("The data was taken over, but no systemd unit is installed. Correct %s, and"
+              + " run: sudo capi install")
           .formatted(edited.path());
     }
     restore(edited);
     restore(applied);
-    return "No unit is installed. Fix the cause, and repeat the command.";
+    return "No systemd unit is installed. Fix the cause, and repeat the command.";
   }
 
   private String revert(InstallPlan previous, SettingsFile edited) {

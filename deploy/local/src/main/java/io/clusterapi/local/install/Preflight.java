@@ -64,7 +64,7 @@ public final class Preflight {
     String other = ports.putIfAbsent(port, setting);
     if (other != null) {
       if (!other.equals(setting)) {
-        problem("%s and %s both name port %d. Change one.".formatted(other, setting, port));
+        problem("%s and %s both use port %d. Change one.".formatted(other, setting, port));
       }
       return;
     }
@@ -104,7 +104,8 @@ public final class Preflight {
     } else if (!SystemFiles.resolve(file).startsWith(SystemFiles.resolve(configuration))
         && !permits(file, "-r", PosixFilePermission.OTHERS_READ)) {
       problem(
-          "%s names %s, which the user capi cannot read. Permit that, or use a copy in %s."
+          ("%s names %s, which the user capi cannot read. Grant read permission, or use a"
+              + " copy in %s.")
               .formatted(setting, file, configuration));
     }
   }
@@ -122,7 +123,8 @@ public final class Preflight {
       problem("%s names %s, which is a file. Name a directory.".formatted(setting, directory));
     } else if (!permits(parent, "-x", PosixFilePermission.OTHERS_EXECUTE)) {
       problem(
-          "%s names %s, but the user capi cannot enter %s. Permit that, or choose another directory."
+          ("%s names %s, but the user capi cannot enter %s. Grant access, or choose"
+              + " another directory.")
               .formatted(setting, directory, parent));
     } else if (!isUnused(directory)
         && !permits(directory, "-w", PosixFilePermission.OTHERS_WRITE)) {

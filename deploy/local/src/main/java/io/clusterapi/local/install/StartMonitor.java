@@ -99,7 +99,7 @@ public record StartMonitor(Installation installation, Consumer<String> out) {
       Thread.sleep(1000);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new Failure("The wait was interrupted.", "See what runs: sudo capi status");
+      throw new Failure("The wait was interrupted.", "Check the components: sudo capi status");
     }
   }
 }

@@ -51,7 +51,7 @@ public record Takeover(Installation installation, StateFolder source, SettingsFi
                 given.resolve(settings.values().getOrDefault("capi.local.state", ".local")));
     if (!isState(state)) {
       throw new Failure(
-          "--from: %s has no state of capi up, since secrets/secrets.key is missing."
+          "--from: %s is not the state directory of a local stack: secrets/secrets.key is missing."
               .formatted(given),
           "Name the state directory, such as .local, or the directory with its capi.properties.");
     }
@@ -130,11 +130,13 @@ public record Takeover(Installation installation, StateFolder source, SettingsFi
               .formatted(source.root()));
     } else if (!isInterrupted() && !Preflight.isUnused(target())) {
       preflight.problem(
-          "--from: %s is not empty, and a takeover merges no data. Move its content away, or run: capi uninstall --purge"
+          ("--from: %s is not empty, and existing data cannot be merged. Move its content"
+              + " away, or run: capi uninstall --purge")
               .formatted(target()));
     } else if (!isInterrupted() && isDisabled()) {
       preflight.problem(
-          "--from: %s was taken over before. To use that outdated state, delete its file data and rename %s to data."
+          ("--from: %s was taken over before. To use that outdated state, delete the file"
+              + " named data in it, and rename %s to data.")
               .formatted(source.root(), DISABLED));
     }
     preflight.attempt(this::requireStopped);
@@ -150,7 +152,7 @@ public record Takeover(Installation installation, StateFolder source, SettingsFi
   private void requireStopped() {
     if (!new StackRecords(source).running().isEmpty()) {
       throw new Failure(
-          "--from: the stack in %s still runs.".formatted(source.root()),
+          "--from: the stack in %s is still running.".formatted(source.root()),
           "Stop it there first: ./capi down");
     }
   }

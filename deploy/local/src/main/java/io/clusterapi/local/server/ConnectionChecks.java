@@ -46,7 +46,7 @@ public record ConnectionChecks(Options options, Consumer<String> outage) {
       if (!DatabaseRefusal.isOutage(e, connector.settings())) {
         throw new Failure(message, "");
       }
-      outage.accept(message + ". Check that capi.postgres.url leads to a running primary.");
+      outage.accept(message + ". Check that capi.postgres.url points to a running primary.");
       return false;
     }
   }

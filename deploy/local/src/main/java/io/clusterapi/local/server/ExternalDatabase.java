@@ -63,7 +63,7 @@ public final class ExternalDatabase implements AutoCloseable {
     return new Failure(
         DatabaseRefusal.describe(cause, connector.settings()),
         DatabaseRefusal.isOutage(cause, connector.settings())
-            ? "Check capi.postgres.url, and whether the server runs."
+            ? "Check capi.postgres.url, and whether the server is running."
             : "");
   }
 

@@ -56,8 +56,8 @@ record JoinFile(String version, Map<String, String> configuration, Map<String, S
               SealedFile.open(in, SealKeys.parse(key), NAME).readAllBytes(), JoinFile.class);
     } catch (SealException e) {
       throw new Failure(
-          "The key does not open %s, or the file is damaged.".formatted(file),
-          "Use the file and the key of the same capi server invite.");
+          "The key does not decrypt %s, or the file is damaged.".formatted(file),
+          "Use the file and the key from the same run of capi server invite.");
     } catch (IOException e) {
       throw new Failure("Cannot read %s: %s.".formatted(file, PlainWords.of(e)), "");
     }

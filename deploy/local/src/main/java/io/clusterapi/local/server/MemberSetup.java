@@ -68,7 +68,8 @@ public record MemberSetup(InstallLayout layout) implements InstallStep {
     }
     if (!own) {
       preflight.problem(
-          "%s is '%s', which does not lead to a network interface of this server. Use the IP address that the other servers reach, without a port."
+          ("%s is '%s', which does not resolve to a network interface of this server. Use"
+              + " the IP address that the other servers reach, without a port.")
               .formatted(ADDRESS, address));
     }
   }
@@ -149,7 +150,9 @@ public record MemberSetup(InstallLayout layout) implements InstallStep {
             .ifPresent(
                 why ->
                     preflight.problem(
-                        "This server does not reach %s (%s). Open the ports %s between the servers. If that server is lost, remove it with capi server remove."
+                        ("This server cannot reach %s (%s). Open the ports %s between the"
+                            + " servers. If that server is lost, remove it with capi server"
+                            + " remove.")
                             .formatted(other.address(), why, other.ports())));
       }
     }

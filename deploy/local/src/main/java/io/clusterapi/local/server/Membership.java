@@ -75,7 +75,7 @@ public record Membership(Installation installation, Consumer<String> out) {
                                   .collect(Collectors.joining(", "))));
       if (new MemberProbe(installation.layout().state()).isRunning(member)) {
         throw new Failure(
-            "The server %s still runs.".formatted(address), "Run there first: sudo capi uninstall");
+            "The server %s is still running.".formatted(address), "First run on that server: sudo capi uninstall");
       }
       table.remove(address);
     }

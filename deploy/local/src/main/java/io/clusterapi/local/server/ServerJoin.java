@@ -77,7 +77,7 @@ public record ServerJoin(Installation installation, List<InstallStep> steps, Con
               if (SharedKeys.mustBeEqual(name)
                   && !text.equals(content.keys().getOrDefault(name, text))) {
                 throw new Failure(
-                    "This server has other keys than the join file: %s."
+                    "This server's keys differ from those in the join file: %s."
                         .formatted(layout.state().root().resolve(name)),
                     "If its data is no longer needed, delete it: sudo capi uninstall --purge");
               }
@@ -112,7 +112,7 @@ public record ServerJoin(Installation installation, List<InstallStep> steps, Con
             : own.equals(wanted);
     if (Files.exists(path) && !equal) {
       throw new Failure(
-          path + " exists, and differs from the join file's.",
+          path + " exists, and differs from the copy in the join file.",
           "Move it away. Nothing was changed.");
     }
   }

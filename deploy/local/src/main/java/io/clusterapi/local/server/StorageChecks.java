@@ -91,7 +91,7 @@ public final class StorageChecks implements InstallStep {
     try (ExternalDatabase database = new ExternalDatabase(options)) {
       if (database.holds("current_setting('server_version_num')::int < 130000")) {
         preflight.problem(
-            "capi.postgres.url leads to PostgreSQL %s. Use version 13 or newer."
+            "capi.postgres.url points to PostgreSQL %s. Use version 13 or newer."
                 .formatted(database.query("show server_version").get(0)));
       }
       if (database.holds(

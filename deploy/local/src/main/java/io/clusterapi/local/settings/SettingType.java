@@ -47,7 +47,7 @@ public record SettingType(Kind kind, List<String> arguments) {
   /** Completes the sentence "Set it to". */
   String describe() {
     return switch (kind) {
-      case TEXT, SECRET -> "a text without a NUL character";
+      case TEXT, SECRET -> "a string without a NUL character";
       case FILE, DIRECTORY -> "a path without control characters";
       case URL -> "a URL that begins with https:// or http://";
       case BOOLEAN -> "true or false";

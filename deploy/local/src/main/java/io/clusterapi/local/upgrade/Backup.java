@@ -46,7 +46,7 @@ record Backup(StateFolder state) {
     } catch (IOException e) {
       throw new Failure(
           "Cannot read %s: %s.".formatted(file, PlainWords.of(e)),
-          "Move its directory away to do without that copy.");
+          "To continue without that copy of the data, move its directory elsewhere.");
     }
   }
 
@@ -125,7 +125,7 @@ record Backup(StateFolder state) {
     if (process.onExit().join().exitValue() != 0) {
       throw Text.failure(
           "Cannot copy the data: " + said.lines().findFirst().orElse(""),
-          "The data is unchanged. Remove the cause and run the command again.");
+          "The data is unchanged. Fix the cause and run the command again.");
     }
   }
 

@@ -88,7 +88,7 @@ public record InstallationRollback(
       installation.runAsServiceUser("upgrade", "restore-data");
       installation.files().sync(layout.state().root());
       out.accept(
-          "The data is as before the upgrade. The newer data is in %s."
+          "The pre-upgrade data is restored. The newer data is in %s."
               .formatted(layout.state().root().resolve(Backup.REPLACED)));
     }
     installation.activate(previous);

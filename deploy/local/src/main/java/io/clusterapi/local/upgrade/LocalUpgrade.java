@@ -25,12 +25,12 @@ import java.util.stream.Stream;
 public record LocalUpgrade(
     Options options, String version, DataFormat format, Consumer<String> out) {
   private static final String STOP =
-      "1. Stop the stack, so that no old service meets a newer event";
+      "1. Stop the stack, so that no old service reads events in a newer format";
   private static final String COPY =
       "2. Copy the data of Kafka and PostgreSQL to " + Backup.NAME + "/";
   private static final String START = "3. Start the new services, which migrate their tables";
   private static final String RESTORED =
-      "The data is as before the upgrade. Start the earlier version: ./capi up";
+      "The pre-upgrade data is restored. Start the earlier version: ./capi up";
   private static final String CLOUD_FLAG =
       "With real clouds, add --cloud real: versions before 0.7 do not remember it.";
   private static final String NO_COPY =
@@ -58,7 +58,7 @@ public record LocalUpgrade(
         .isPresent()) {
       // The data may be half migrated by now.
       out.accept(
-          "   The %s from the first run of this upgrade stays."
+          "   The %s from the first run of this upgrade is kept."
               .formatted(copiesData() ? "copy" : "record"));
     } else {
       Backup.Contents contents =
@@ -71,9 +71,10 @@ public record LocalUpgrade(
     } catch (StartException e) {
       throw new Failure(
           e.getMessage(),
-          "Remove the cause and go on: ./capi upgrade apply\nOr go back: ./capi upgrade rollback");
+          "Fix the cause and continue: ./capi upgrade apply\nOr roll back: ./capi upgrade"
+              + " rollback");
     }
-    out.accept("The stack runs v" + version + ". To go back: ./capi upgrade rollback");
+    out.accept("The stack runs v" + version + ". To roll back: ./capi upgrade rollback");
   }
 
   /**
@@ -89,7 +90,7 @@ public record LocalUpgrade(
                 () ->
                     Text.failure(
                         "There is no copy of the data from before an upgrade.",
-                        "Only ./capi upgrade apply makes one."));
+                        "Only ./capi upgrade apply creates one."));
     StoredData before = contents.data();
     if (contents.withoutData() || !copiesData()) {
       rollBackKeepingData(before, force);
@@ -135,7 +136,7 @@ public record LocalUpgrade(
     if (!LocalDatabase.exists(options)) {
       throw Text.failure(
           "There is no data to upgrade in\n  " + options.state().root(),
-          "Name the state folder of the earlier version in CAPI_LOCAL_STATE.");
+          "Set CAPI_LOCAL_STATE to the earlier version's state directory.");
     }
     StoredData data = StoredData.read(options);
     if (data.migrations().isEmpty() && new ExternalServers(options).hasPostgres()) {

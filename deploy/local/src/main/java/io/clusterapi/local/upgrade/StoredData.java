@@ -97,9 +97,9 @@ record StoredData(
         (service, applied) -> {
           if (!format.migrations().containsAll(applied)) {
             throw Text.failure(
-                "The tables of %s are at %s, which v%s does not know."
+                "The tables of %s are at migration %s, which v%s does not support."
                     .formatted(service, last(applied), version),
-                "Use the newer version, or go back with ./capi upgrade rollback.");
+                "Use the newer version, or roll back with ./capi upgrade rollback.");
           }
         });
     out.accept(
@@ -132,10 +132,11 @@ record StoredData(
     List<String> changed = differences(before);
     if (!changed.isEmpty()) {
       throw Text.failure(
-          "The old data no longer matches the clouds. Made or deleted since the upgrade: "
+          "The old data no longer matches the clouds. Created or deleted since the upgrade: "
               + Text.some(changed)
               + ".",
-          "Stay with this version. Or add --force, and remove from the clouds yourself what the old data does not know.");
+          "Stay with this version. Or add --force, and manually delete the cloud"
+              + " resources created since the upgrade.");
     }
   }
 }

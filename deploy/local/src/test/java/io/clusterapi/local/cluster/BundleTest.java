@@ -140,7 +140,7 @@ class BundleTest {
   void aStuckClusterIsNamedAndItsTemplatesStay() {
     assertThatThrownBy(() -> bundle().delete(api, Duration.ofMillis(300), said::add))
         .isInstanceOf(Failure.class)
-        .hasMessageContaining("Cluster/demo is not gone");
+        .hasMessageContaining("Cluster/demo still exists");
     assertThat(asked).containsExactly("clusters/demo");
   }
 

@@ -55,7 +55,7 @@ class ContainerEngineTest {
     ContainerEngine.require(engine("200 OK", info));
     String host = engine("200 OK", info);
     assertThatThrownBy(() -> ContainerEngine.requireVisibleContainers(host))
-        .hasMessageContainingAll(host, "hides the containers' addresses");
+        .hasMessageContainingAll(host, "does not expose container IP addresses");
   }
 
   @Test

@@ -57,7 +57,7 @@ class BringUpTest {
     LocalStack first = bringUp().orElseThrow();
     assertThat(bringUp()).isEmpty();
     assertThat(said.toString(StandardCharsets.UTF_8))
-        .contains("The stack runs already.", "set capi.local.secure=true");
+        .contains("The stack is already running.", "set capi.local.secure=true");
     options = options.withLauncher(new LauncherSettings(Map.of("capi.local.secure", "true")));
     assertThatThrownBy(this::bringUp)
         .hasMessageContaining("the running broker was started with false");
@@ -76,7 +76,7 @@ class BringUpTest {
     assertThat(bringUp()).isEmpty();
 
     assertThat(said.toString(StandardCharsets.UTF_8))
-        .contains("The stack runs without postgres. Starting what is missing.")
+        .contains("The stack is running without postgres. Starting the missing components.")
         .containsPattern("  postgres +ready");
     assertThat(recorded(Component.KAFKA)).isEqualTo(kafka);
     assertThat(kafka.running()).isPresent();
@@ -107,7 +107,7 @@ class BringUpTest {
       new ProcessRecord(component.id(), gone, 1).write(options.state().record(component));
     }
     assertThat(bringUp()).isPresent();
-    assertThat(said.toString(StandardCharsets.UTF_8)).doesNotContain("runs without");
+    assertThat(said.toString(StandardCharsets.UTF_8)).doesNotContain("is running without");
   }
 
   @Test

@@ -40,13 +40,13 @@ class CapiTest {
     assertThat(run("down")).isZero();
     assertThat(state.record(Component.KAFKA)).doesNotExist();
     assertThat(run("status")).isEqualTo(1);
-    assertThat(said()).endsWith("Nothing runs. Start it: ./capi up --detach\n");
+    assertThat(said()).endsWith("Nothing is running. Start it: ./capi up --detach\n");
   }
 
   @Test
   void statusWithoutAStackNamesTheStartCommand() {
     assertThat(run("status")).isEqualTo(1);
-    assertThat(said()).isEqualTo("Nothing runs. Start it: ./capi up --detach\n");
+    assertThat(said()).isEqualTo("Nothing is running. Start it: ./capi up --detach\n");
   }
 
   @Test
@@ -54,7 +54,8 @@ class CapiTest {
     assertThat(run("ledger", "--live")).isEqualTo(1);
     assertThat(err.toString())
         .isEqualTo(
-            "error: The simulator does not run, and with real clouds there is no ledger.\nStart it: ./capi up --detach\n");
+            "error: The simulator is not running. Only simulated clouds have a ledger.\n"
+                + "Start it: ./capi up --detach\n");
   }
 
   @Test
@@ -83,14 +84,14 @@ class CapiTest {
     Files.writeString(file, "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n");
     assertThat(run("apply", "-f", file.toString())).isEqualTo(1);
     assertThat(err.toString())
-        .isEqualTo("error: The stack does not run.\nStart it: ./capi up --detach\n");
+        .isEqualTo("error: The stack is not running.\nStart it: ./capi up --detach\n");
   }
 
   @Test
   void theKubeconfigOfAClusterNeedsTheStack() {
     assertThat(run("kubeconfig", "demo")).isEqualTo(1);
     assertThat(err.toString())
-        .isEqualTo("error: The stack does not run.\nStart it: ./capi up --detach\n");
+        .isEqualTo("error: The stack is not running.\nStart it: ./capi up --detach\n");
   }
 
   @Test
@@ -173,7 +174,7 @@ class CapiTest {
     assertThat(run("up", "--background")).isEqualTo(2);
     assertThat(err.toString())
         .isEqualTo(
-            "error: ./capi up has no option '--background'.\nSee how it is used: ./capi up --help\n");
+            "error: ./capi up has no option '--background'.\nFor usage, run: ./capi up --help\n");
   }
 
   @Test

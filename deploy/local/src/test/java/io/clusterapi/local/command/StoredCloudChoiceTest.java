@@ -65,7 +65,7 @@ class StoredCloudChoiceTest {
           .write(state.record(component));
     }
 
-    assertThatThrownBy(() -> clouds.forStart(sim, null)).hasMessageContaining("runs with real");
+    assertThatThrownBy(() -> clouds.forStart(sim, null)).hasMessageContaining("running with real");
     assertThat(clouds.forStart(null, null)).isEqualTo(real);
   }
 

@@ -153,7 +153,7 @@ class ImagesTest {
         .hasMessageContaining("--only names \"zebra\"");
     assertThatThrownBy(
             () -> new ImageBuild.Request(List.of("kafka"), List.of("base"), List.of(), null, false))
-        .hasMessageContaining("The stand-in for kafka");
+        .hasMessageContaining("The test image for kafka");
   }
 
   private Images images(String architecture) throws IOException {

@@ -68,7 +68,7 @@ class InstallPlannerTest {
     assertThat(plan.setting("capi.backup.passphrase-file")).isEmpty();
     assertThat(plan.options().heapMegabytes()).isEqualTo(300);
     assertThat(plan.units()).doesNotContainKey("capi-simulator.service");
-    assertThat(warnings).singleElement().asString().contains("backups are off");
+    assertThat(warnings).singleElement().asString().contains("backups are disabled");
   }
 
   @ParameterizedTest
@@ -171,7 +171,7 @@ class InstallPlannerTest {
 
     write(Takeover.marker(layout), old.root().toString());
     assertThat(plan(from).takeover()).as("an interrupted copy is repeated").isPresent();
-    assertThatThrownBy(this::plan).hasMessageContaining("A takeover was interrupted");
+    assertThatThrownBy(this::plan).hasMessageContaining("takeover of a local stack was interrupted");
   }
 
   @Test

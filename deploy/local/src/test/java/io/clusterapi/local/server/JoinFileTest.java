@@ -33,7 +33,7 @@ class JoinFileTest {
 
     assertThat(JoinFile.read(file, key + "\r\n")).isEqualTo(content);
     assertThatThrownBy(() -> content.write(file)).hasMessageContaining("already exists");
-    assertThatThrownBy(() -> JoinFile.read(file, other)).hasMessageContaining("does not open");
+    assertThatThrownBy(() -> JoinFile.read(file, other)).hasMessageContaining("does not decrypt");
     Files.write(file, Arrays.copyOf(Files.readAllBytes(file), (int) Files.size(file) - 1));
     assertThatThrownBy(() -> JoinFile.read(file, key)).hasMessageContaining("damaged");
   }

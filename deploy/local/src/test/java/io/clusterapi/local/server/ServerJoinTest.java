@@ -90,7 +90,7 @@ class ServerJoinTest {
       StateFolder.writePrivately(two.layout().state().apiTokens(), "another,ci,ci");
       assertThat(list(two)).contains("differs from this server in secrets/api-tokens.csv.");
       assertThatThrownBy(() -> join.prepare(release(two), file, key, "127.0.0.2"))
-          .hasMessageContaining("other keys");
+          .hasMessageContaining("keys differ");
       new Membership(one, said::add).remove("127.0.0.2");
       assertThat(list(one)).doesNotContain("127.0.0.2");
     }
