@@ -25,7 +25,8 @@ public class ClientAuthorities {
     this.hasHost = host.cluster().isPresent();
     if (clientCa.isEmpty() && !hasHost) {
       throw new IllegalStateException(
-          "capi.gateway.client-ca is not set: name the PEM file of the authority whose client certificates are users");
+          "capi.gateway.client-ca is not set: set it to the PEM file of the CA that signs"
+              + " the users' client certificates");
     }
     this.authorities =
         clientCa

@@ -81,7 +81,7 @@ class GatewayStop implements HealthCheck {
       Thread.sleep(LOOK_AGAIN.toMillis());
     } while (!clients.areDone() && System.nanoTime() - deadline < 0);
     if (!clients.areDone()) {
-      LOG.warn("capi.gateway.shutdown-timeout has passed, so the gateway cuts its open calls");
+      LOG.warn("capi.gateway.shutdown-timeout has passed, so the gateway closes its open requests");
     }
   }
 }

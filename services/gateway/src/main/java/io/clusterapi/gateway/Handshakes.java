@@ -39,7 +39,8 @@ public class Handshakes implements HttpServerOptionsCustomizer {
       @ConfigProperty(name = "capi.gateway.loopback.key") Optional<String> loopbackKey) {
     if (loopback.isPresent() != loopbackKey.isPresent()) {
       throw new IllegalStateException(
-          "capi.gateway.loopback.certificate and capi.gateway.loopback.key belong together: set both or neither");
+          "capi.gateway.loopback.certificate and capi.gateway.loopback.key must be set"
+              + " together: set both or neither");
     }
     ServingCertificate main =
         new ServingCertificate("capi.gateway.tls.certificate", Path.of(certificate), Path.of(key));

@@ -74,10 +74,11 @@ final class KindWatch {
     Lookup next =
         code == 403
             ? Lookup.unusable(
-                "bridge-svc may not list %s; grant that in a ClusterRole with the label cluster.x-k8s.io/aggregate-to-manager=true"
+                ("bridge-svc has no permission to list %s; grant it in a ClusterRole with"
+                    + " the label cluster.x-k8s.io/aggregate-to-manager=true")
                     .formatted(resource))
             : Lookup.pending(
-                "the host cluster does not list %s (%s); bridge-svc tries again"
+                "cannot list %s in the host cluster (%s); bridge-svc will retry"
                     .formatted(resource, describe(cause)));
     if (obstacle == null) {
       LOG.info(next.message());

@@ -141,14 +141,14 @@ public class WriteObject implements OperationHandler {
     if (!reply.ok() && !behind) {
       throw OperationFailure.transientProblem(
           BridgeReason.RefusedByHost.name(),
-          "the host cluster refuses %s: %s".formatted(write.object(), reply.message()),
+          "the host cluster rejected %s: %s".formatted(write.object(), reply.message()),
           null);
     }
     return Uni.createFrom()
         .completionStage(change)
         .ifNoItem()
         .after(WATCH_DELAY)
-        .failWith(() -> waiting("the host cluster does not show the change of " + write.object()));
+        .failWith(() -> waiting("waiting for the host cluster to report the change to " + write.object()));
   }
 
   private static OperationFailure waiting(String message) {

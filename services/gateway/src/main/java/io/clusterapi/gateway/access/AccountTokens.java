@@ -107,7 +107,7 @@ public final class AccountTokens {
         secrets.get().stream()
             .filter(line -> keyId(line).equals(signature.getKeyIdHeaderValue()))
             .findFirst()
-            .orElseThrow(() -> refuse("the token is from another plane, or its key was retired"));
+            .orElseThrow(() -> refuse("the token is from another management plane, or its signing key was retired"));
     signature.setAlgorithmConstraints(ALGORITHM);
     signature.setKey(key(secret));
     try {
@@ -118,7 +118,7 @@ public final class AccountTokens {
     } catch (JoseException | IOException | ClassCastException unreadable) {
       // The library's message may quote the token.
     }
-    throw refuse("the token was altered or cut, so its signature does not match");
+    throw refuse("the token was altered or truncated, so its signature does not match");
   }
 
   private Future<User> confirm(JsonNode claims) {

@@ -105,7 +105,7 @@ public final class Authentication {
       String[] parts = line.split(",", 4);
       if (parts.length < 3 || parts[0].isBlank() || parts[1].isBlank()) {
         throw new IllegalStateException(
-            "%s line %d: wanted token,user,uid,\"group1,group2\"".formatted(file, i + 1));
+            "%s line %d: expected token,user,uid,\"group1,group2\"".formatted(file, i + 1));
       }
       List<String> groups = new ArrayList<>();
       if (parts.length == 4) {
@@ -187,7 +187,8 @@ public final class Authentication {
     return host.map(HostUsers::isReady).orElse(true)
         ? ApiFailure.unauthorized()
         : ApiFailure.unavailable(
-            1, "the gateway has just started and does not know the users of its host cluster yet");
+            1, "the gateway has just started and cannot authenticate the host cluster's"
+                    + " users yet");
   }
 
   /** The user of a bearer token; fails with 401, or 503 if it cannot be checked now. */
@@ -217,7 +218,7 @@ public final class Authentication {
 
   static ApiFailure refuseForeignToken() {
     return AccountTokens.refuse(
-        "the token is not from an issuer that this plane trusts, or it is not valid");
+        "the token is not from an issuer that this management plane trusts, or it is not valid");
   }
 
   private Future<User> findByHostToken(String token, String hash, Throwable otherwise) {

@@ -116,7 +116,7 @@ public final class Authorization {
                         user,
                         right,
                         stored.isCutOff() && !right.scope().isEmpty()
-                            ? "RoleBindings do not count while controlplane-svc does not answer"
+                            ? "RoleBindings are ignored while controlplane-svc does not answer"
                             : ""));
   }
 
@@ -145,7 +145,7 @@ public final class Authorization {
   private HostAuthorizer host() {
     return host.orElseThrow(
         () ->
-            new IllegalStateException("the user belongs to a host cluster, but there is no host"));
+            new IllegalStateException("the user belongs to a host cluster, but no host cluster is configured"));
   }
 
   private static Future<Void> allow() {

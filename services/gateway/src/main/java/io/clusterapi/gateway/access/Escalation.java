@@ -64,7 +64,7 @@ public final class Escalation {
     if (refusal.isEmpty()
         && kind.equals(AccessKinds.ROLE)
         && !has("escalate", "roles", namespace, nameInPath)) {
-      refusal = findLack("rules has", Rule.readAll(object), namespace);
+      refusal = findLack("the rules include", Rule.readAll(object), namespace);
     } else if (refusal.isEmpty() && kind.equals(AccessKinds.BINDING)) {
       refusal =
           findLackForBinding(namespace, object.path("roleRef"))
@@ -90,7 +90,7 @@ public final class Escalation {
       Stream.concat(Stream.of(""), authorization.grantedNamespaces(bindings, account).stream())
           .flatMap(
               scope ->
-                  findLack("the account has", authorization.rules(bindings, account, scope), scope)
+                  findLack("the ServiceAccount has", authorization.rules(bindings, account, scope), scope)
                       .stream())
           .findFirst()
           .ifPresent(
@@ -115,7 +115,8 @@ public final class Escalation {
                     ApiFailure.of(
                         404,
                         "NotFound",
-                        "roleRef of the RoleBinding names the %s %s, which the namespace %s lacks; create it first"
+                        ("roleRef of the RoleBinding names the %s %s, which does not exist"
+                            + " in the namespace %s; create it first")
                             .formatted(kind, name, namespace)));
     return findLack("roleRef names the %s %s, which has".formatted(kind, name), rules, namespace);
   }
@@ -136,7 +137,8 @@ public final class Escalation {
         .findFirst()
         .map(
             read ->
-                "subjects names accounts of another namespace, but %s; ask a user who has that right"
+                ("subjects includes ServiceAccounts of another namespace, but %s; ask a"
+                    + " user who has that permission")
                     .formatted(read.refusal(user)));
   }
 
@@ -163,12 +165,13 @@ public final class Escalation {
         if (comparisons > MOST_COMPARISONS) {
           return Optional.of(
               source
-                  + " too many rights to compare with the user's; use smaller Roles, or ask a member of "
+                  + " too many permissions to compare with the user's; use smaller Roles,"
+                        + " or ask a member of "
                   + User.ADMINS);
         }
         if (held.stream().noneMatch(own -> own.covers(right, rule.except()))) {
           return Optional.of(
-              "%s a right that the user lacks: %s%s; ask a user who has that right"
+              "%s a permission that the user lacks: %s%s; ask a user who has that permission"
                   .formatted(
                       source,
                       right.refusal(user),
@@ -184,7 +187,8 @@ public final class Escalation {
     long total = bindings.sizeOf(namespace) + added;
     return added > 0 && total > MOST_ENTRIES
         ? Optional.of(
-            "the accounts, Roles and RoleBindings of the namespace would have %d entries, but at most %d are allowed; delete some"
+            ("the ServiceAccounts, Roles and RoleBindings of the namespace would have %d"
+                + " entries, but at most %d are allowed; delete some")
                 .formatted(total, MOST_ENTRIES))
         : Optional.empty();
   }

@@ -82,7 +82,7 @@ public record OidcSettings(
     try {
       address = URI.create(text);
     } catch (IllegalArgumentException e) {
-      throw new IllegalStateException(key + ": wanted https://HOST/..., found \"" + text + "\"");
+      throw new IllegalStateException(key + ": expected https://HOST/..., found \"" + text + "\"");
     }
     boolean loopback =
         "http".equals(address.getScheme())
@@ -91,7 +91,8 @@ public record OidcSettings(
     if (!loopback && !("https".equals(address.getScheme()) && address.getHost() != null)) {
       throw new IllegalStateException(
           key
-              + ": wanted https://HOST/... (http only on this machine's own addresses), found \""
+              + ": expected https://HOST/... (http only for this machine's own"
+                    + " addresses), found \""
               + text
               + "\"");
     }

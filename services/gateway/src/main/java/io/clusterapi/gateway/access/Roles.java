@@ -118,14 +118,14 @@ public final class Roles implements Grants {
       Set<String> users = readStrings(node, "users", where);
       Set<String> groups = readStrings(node, "groups", where);
       if (users.isEmpty() && groups.isEmpty()) {
-        throw new IllegalStateException(where + ": wanted users or groups, found neither");
+        throw new IllegalStateException(where + ": expected users or groups, found neither");
       }
       Set<String> namespaces = readStrings(node, "namespaces", where);
       Map<String, Set<String>> impersonate = readImpersonation(node, where + ".impersonate");
       if (namespaces.isEmpty()
           && (impersonate.isEmpty() || impersonate.containsKey("serviceaccounts"))) {
         throw new IllegalStateException(
-            where + ".namespaces: wanted names or \"*\", found nothing");
+            where + ".namespaces: expected names or \"*\", found nothing");
       }
       Set<String> access = readStrings(node, "access", where);
       Role role =
@@ -238,7 +238,7 @@ public final class Roles implements Grants {
       String resource = entry.getKey();
       if (!IMPERSONATED.contains(resource) && !resource.startsWith("userextras/")) {
         throw new IllegalStateException(
-            "%s: wanted one of %s or userextras/KEY, found \"%s\""
+            "%s: expected one of %s or userextras/KEY, found \"%s\""
                 .formatted(where, IMPERSONATED, resource));
       }
       result.put(resource, readStrings(node.path("impersonate"), resource, where));
@@ -252,7 +252,7 @@ public final class Roles implements Grants {
       return Set.of();
     }
     if (!value.isArray()) {
-      throw new IllegalStateException(where + "." + field + ": wanted a list of names");
+      throw new IllegalStateException(where + "." + field + ": expected a list of names");
     }
     Set<String> result = new java.util.LinkedHashSet<>();
     value.forEach(item -> result.add(item.asText()));
@@ -269,6 +269,6 @@ public final class Roles implements Grants {
       names.add(name);
     }
     throw new IllegalStateException(
-        where + ": wanted one of " + names + ", found \"" + text + "\"");
+        where + ": expected one of " + names + ", found \"" + text + "\"");
   }
 }

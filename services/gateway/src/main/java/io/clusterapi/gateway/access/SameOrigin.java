@@ -34,7 +34,7 @@ public final class SameOrigin {
       throw ApiFailure.of(
           403,
           "Forbidden",
-          "a page of another site sent this request; use the gateway's own page, or a bearer token");
+          "cross-origin requests are not allowed; use the gateway's own web UI, or a bearer token");
     }
   }
 

@@ -128,7 +128,7 @@ public final class SelfReviews {
       status.put("incomplete", true);
       status.put(
           "evaluationError",
-          "the RBAC of the host cluster decides: ask its API server for these rules");
+          "the host cluster's RBAC authorizes this user: ask its API server for these rules");
       return review;
     }
     addRule(

@@ -33,7 +33,7 @@ public record TokenRequests(Authorization authorization, AccountTokens tokens) {
   /** The caller has checked the right to create the subresource. */
   public Future<Answer> answer(ApiCall call) {
     if (!call.method().equals("POST")) {
-      throw ApiFailure.methodNotAllowed("tokens are created, not read: use kubectl create token");
+      throw ApiFailure.methodNotAllowed("tokens can only be created: use kubectl create token");
     }
     ObjectNode sent =
         Bodies.matchType(Bodies.object(call.body(), call.contentType()), VERSION, KIND);
@@ -76,7 +76,7 @@ public record TokenRequests(Authorization authorization, AccountTokens tokens) {
     if (spec.hasNonNull("boundObjectRef")) {
       throw refuse(
           "spec.boundObjectRef",
-          "a token is bound only to its ServiceAccount; leave the field out");
+          "a token is bound only to its ServiceAccount; omit the field");
     }
     JsonNode audiences = spec.path("audiences");
     if (spec.hasNonNull("audiences")
@@ -87,7 +87,7 @@ public record TokenRequests(Authorization authorization, AccountTokens tokens) {
                 .allMatch(AccountTokens.AUDIENCE::equals))) {
       throw refuse(
           "spec.audiences",
-          "found %s, but only the gateway can check its tokens; leave the field out"
+          "found %s, but only the gateway can check its tokens; omit the field"
               .formatted(audiences));
     }
     checkKnown(sent, "", List.of("apiVersion", "kind", "metadata", "spec", "status"));
@@ -107,7 +107,7 @@ public record TokenRequests(Authorization authorization, AccountTokens tokens) {
   private static void checkValue(ObjectNode sent, String field, String wanted) {
     String found = sent.at("/" + field.replace('.', '/')).asText("");
     if (!found.isEmpty() && !found.equals(wanted)) {
-      throw refuse(field, "wanted %s or nothing, found %s".formatted(wanted, found));
+      throw refuse(field, "expected %s or no value, found %s".formatted(wanted, found));
     }
   }
 
@@ -121,7 +121,7 @@ public record TokenRequests(Authorization authorization, AccountTokens tokens) {
         || value.asLong() > LONGEST) {
       throw refuse(
           "spec.expirationSeconds",
-          "wanted %d (10 minutes) to %d (366 days), found %s".formatted(SHORTEST, LONGEST, value));
+          "expected %d (10 minutes) to %d (366 days), found %s".formatted(SHORTEST, LONGEST, value));
     }
     return value.asLong();
   }

@@ -34,7 +34,8 @@ final class EventVersion {
         || !text.chars().allMatch(c -> c >= '0' && c <= '9')
         || text.charAt(0) != '1') {
       throw ApiFailure.expired(
-          "resourceVersion %s does not belong to events: list them again and watch from there"
+          ("resourceVersion %s is not valid for events: list them again and watch from the"
+              + " list's resourceVersion")
               .formatted(text));
     }
     for (Owner owner : Owner.values()) {

@@ -121,7 +121,7 @@ public final class HostCluster implements Host {
       throw ApiFailure.of(
           404,
           "NotFound",
-          "%s are those of the host cluster: use its API server".formatted(kind.plural()));
+          "%s are managed by the host cluster: use its API server".formatted(kind.plural()));
     }
     boolean reads = call.method().equals("GET") || call.method().equals("HEAD");
     if (call.user().ofHost() && !owners.present(kind) && !(reads && call.path().collection())) {
@@ -134,7 +134,7 @@ public final class HostCluster implements Host {
     }
     if (kind.group().equals(Groups.CORE) && !reads) {
       throw ApiFailure.methodNotAllowed(
-          "%s are those of the host cluster: change them there".formatted(kind.plural()));
+          "%s are managed by the host cluster: change them there".formatted(kind.plural()));
     }
   }
 

@@ -66,13 +66,14 @@ final class HostDefinitions implements CollectionListener {
   synchronized List<String> check(ApiPath path) {
     if (!ready) {
       throw ApiFailure.unavailable(
-          2, "the gateway has just started and does not know the host cluster yet");
+          2, "the gateway has just started and has not read the host cluster's CRDs yet");
     }
     if (LeftVersions.ofProcess().contains(path.apiVersion())) {
       throw ApiFailure.of(
           503,
           "ServiceUnavailable",
-          "%s leaves %s to the host cluster: ask the host, and delete its APIService %s.%s if that still names the gateway"
+          ("%s leaves %s to the host cluster: use its API server, and delete its"
+              + " APIService %s.%s if that still points to the gateway")
               .formatted(LeftVersions.KEY, path.apiVersion(), path.version(), path.group()));
     }
     List<String> warnings = List.of();
@@ -91,8 +92,9 @@ final class HostDefinitions implements CollectionListener {
   }
 
   private static String describe(String definition, String version) {
-    return ("CustomResourceDefinition %s serves %s, and the gateway's APIService for that version hides its objects:"
-            + " delete the definition, leave the version to the host (%s), or run the gateway in another cluster")
+    return ("CustomResourceDefinition %s serves %s, and the gateway's APIService for that"
+            + " version hides its objects: delete the definition, leave the version to the host"
+            + " cluster (%s), or run the gateway in another cluster")
         .formatted(
             definition,
             version,
@@ -135,7 +137,8 @@ final class HostDefinitions implements CollectionListener {
     }
     if (answer.code() == 403) {
       LOG.errorf(
-          "cannot read the versions of %s, so all count as hidden: %s", name, answer.message());
+          "cannot read the versions of CRD %s, so the gateway assumes that its"
+              + " APIServices hide them all: %s", name, answer.message());
       served.forEach(version -> conflicts.add(group(name) + "/" + version));
     }
     conflicts.removeIf(LeftVersions.ofProcess()::contains);

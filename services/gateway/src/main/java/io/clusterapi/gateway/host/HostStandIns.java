@@ -80,9 +80,9 @@ final class HostStandIns implements CollectionListener {
       resume();
       return;
     }
-    String problem = answer == null ? "the host does not answer" : answer.message();
+    String problem = answer == null ? "the host cluster does not answer" : answer.message();
     if (!problem.equals(lastProblem)) {
-      LOG.warnf("cannot create the definition %s, which tools look for: %s", name, problem);
+      LOG.warnf("cannot create the placeholder CRD %s, which other tools expect: %s", name, problem);
     }
     lastProblem = problem;
     missing.add(name);

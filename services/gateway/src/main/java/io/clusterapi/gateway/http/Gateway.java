@@ -259,7 +259,7 @@ public final class Gateway {
     boolean reads = endpoint.method().equals("GET");
     if (!request.method().name().equals(endpoint.method())) {
       throw ApiFailure.methodNotAllowed(
-          path.resource() + (reads ? " are read-only" : " are created, not read"));
+          path.resource() + (reads ? " are read-only" : " can only be created"));
     }
     respond(
         vertx,
@@ -303,7 +303,7 @@ public final class Gateway {
   /** Every authenticated user may ask about their own rights. */
   private void answerSelfReview(HttpServerRequest request, User user, ApiPath path) {
     if (!request.method().name().equals("POST")) {
-      throw ApiFailure.methodNotAllowed("reviews are created, not read");
+      throw ApiFailure.methodNotAllowed("reviews can only be created");
     }
     respond(
         vertx,

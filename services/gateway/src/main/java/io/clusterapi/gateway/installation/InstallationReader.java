@@ -149,7 +149,7 @@ public final class InstallationReader {
     if (!fresh && !from.equals(installation.resourceVersion())) {
       response.write(
           shaping.event(
-              "ERROR", ApiFailure.expired("the installation has changed: list again").status()));
+              "ERROR", ApiFailure.expired("the installed services have changed: list again").status()));
       response.end();
       return;
     }
@@ -175,7 +175,7 @@ public final class InstallationReader {
       long seconds = timeout == null ? 0 : Long.parseLong(timeout);
       return seconds > 0 ? Math.min(seconds, WATCH_SECONDS) : WATCH_SECONDS;
     } catch (NumberFormatException e) {
-      throw ApiFailure.badRequest("timeoutSeconds: wanted a number, found " + timeout);
+      throw ApiFailure.badRequest("timeoutSeconds: expected a number, found " + timeout);
     }
   }
 

@@ -129,7 +129,7 @@ final class ManifestApplier {
             submission.manifest(),
             new Limits(maxBytes, limits.maxDepth(), limits.maxNodes(), limits.maxAliasNodes()));
     if (objects.isEmpty()) {
-      throw ApiFailure.badRequest("the manifest holds no object");
+      throw ApiFailure.badRequest("the manifest contains no objects");
     }
     return objects;
   }
@@ -202,7 +202,7 @@ final class ManifestApplier {
     Kind kind = requireKind(object);
     if (object.name().isEmpty()) {
       throw ApiFailure.of(
-          422, "Invalid", "metadata.name: Required value: a submission names its objects");
+          422, "Invalid", "metadata.name: Required value: every object in a submission needs a name");
     }
     String namespace = object.namespace().isEmpty() ? submission.namespace() : object.namespace();
     String version = object.apiVersion().substring(object.apiVersion().indexOf('/') + 1);
@@ -272,7 +272,7 @@ final class ManifestApplier {
       return result
           .setCode(200)
           .setReason("Repeated")
-          .setMessage("this submission has taken effect before")
+          .setMessage("this submission has already been applied")
           .setResourceVersion(version(before));
     }
     if (reply.code() == 404) {

@@ -58,7 +58,7 @@ record Submission(
    */
   static Submission read(ConsumerRecord<byte[], byte[]> record, EventCodec codec) {
     if (record.value() == null || record.value().length == 0) {
-      throw new Unreadable("the record has no value; wanted a manifest in YAML or JSON");
+      throw new Unreadable("the record has no value; expected a manifest in YAML or JSON");
     }
     SubmissionHeaders headers = new SubmissionHeaders(record.headers());
     if (!EventCodec.looksEncoded(record.value())) {
@@ -86,7 +86,7 @@ record Submission(
     String key = record.key() == null ? "" : new String(record.key(), UTF_8);
     if (Math.max(key.length(), fields.getId().length()) > LONGEST_ID) {
       throw new Unreadable(
-          "the key has %d characters and the id %d; shorten each to %d"
+          "the key has %d characters and the id %d; each may have at most %d"
               .formatted(key.length(), fields.getId().length(), LONGEST_ID));
     }
     String namespace = orDefault(fields.getNamespace());
@@ -136,7 +136,8 @@ record Submission(
         return fields;
       }
       throw new Unreadable(
-          "wanted a ManifestSubmitted as schemas/asyncapi.yaml has it, found a %s with other fields"
+          ("expected a ManifestSubmitted as defined in schemas/asyncapi.yaml, found a %s"
+              + " with other fields")
               .formatted(writer.getName()));
     } catch (EventCodec.UnreadableEvent e) {
       throw new Unreadable(e.getMessage());

@@ -129,7 +129,7 @@ final class SubmissionHeaders {
     String value = values.getOrDefault(name, usual);
     if (!value.equalsIgnoreCase(usual) && !value.equalsIgnoreCase(other)) {
       throw new Submission.Unreadable(
-          "header %s: wanted %s or %s, found \"%s\"".formatted(name, usual, other, value));
+          "header %s: expected %s or %s, found \"%s\"".formatted(name, usual, other, value));
     }
     return value.equalsIgnoreCase(other);
   }

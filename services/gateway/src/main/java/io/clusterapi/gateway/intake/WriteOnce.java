@@ -178,6 +178,7 @@ final class WriteOnce {
         ApiFailure.of(
             409,
             "Conflict",
-            "the gateway refused this object when it first read this record; submit the manifest again"));
+            "the gateway rejected this object when it first read this record; submit the"
+                + " manifest again"));
   }
 }

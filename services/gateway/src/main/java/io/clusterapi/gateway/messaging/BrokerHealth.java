@@ -40,6 +40,8 @@ class BrokerHealth implements HealthIndicator {
         : Optional.of(
             new Trouble(
                 "kafka",
-                "Kafka does not answer, so the gateway takes no manifests by topic and loses audit events. Check that the brokers of capi.kafka.bootstrap-servers run."));
+                "Kafka does not answer, so the gateway cannot read the manifest topic and"
+                    + " loses audit events. Check that the brokers in"
+                    + " capi.kafka.bootstrap-servers are running."));
   }
 }

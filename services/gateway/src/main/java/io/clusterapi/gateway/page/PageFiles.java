@@ -58,7 +58,7 @@ public final class PageFiles {
   public PageFiles(Vertx vertx, Optional<Path> folder) {
     if (folder.isPresent() && !Files.isDirectory(folder.get())) {
       throw new IllegalStateException(
-          "capi.page.folder: wanted a folder with the page's files, found no folder "
+          "capi.page.folder: expected a directory with the web UI's files, found no directory "
               + folder.get());
     }
     this.vertx = vertx;

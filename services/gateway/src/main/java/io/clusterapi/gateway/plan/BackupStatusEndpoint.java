@@ -60,6 +60,6 @@ public final class BackupStatusEndpoint implements Endpoint {
                     .otherwise(
                         failure ->
                             BackupStatus.unread(
-                                "cannot ask controlplane-svc: " + PlainWords.of(failure))));
+                                "cannot query controlplane-svc: " + PlainWords.of(failure))));
   }
 }

@@ -36,8 +36,8 @@ import java.util.stream.Stream;
 /** Makes one check. The provider gets only objects that the user may write or read. It blocks. */
 final class Checking {
   private static final int MAX_GROUPS = 50;
-  private static final String CORRECT = "Correct the object, or ask for the right that it needs";
-  private static final String AGAIN = "Settle this, and run the check again";
+  private static final String CORRECT = "Correct the object, or request the permission that it needs";
+  private static final String AGAIN = "Fix the errors, and run the check again";
 
   private final UserView view;
   private final String namespace;
@@ -66,7 +66,7 @@ final class Checking {
         FieldRef.of(manifests.stream().filter(Checking::isCluster).findFirst().orElseThrow(), "");
     manifests.forEach(this::tryManifest);
     if (findings.stream().anyMatch(finding -> finding.result() == Finding.Result.FAILED)) {
-      findings.add(whole.unknown(Subjects.CLOUD, "The cloud was not asked", AGAIN));
+      findings.add(whole.unknown(Subjects.CLOUD, "The cloud checks were skipped", AGAIN));
       return findings;
     }
     findings.add(
@@ -82,7 +82,7 @@ final class Checking {
     } catch (ProposalRefused | TopologyFailure e) {
       findings.add(
           new FieldRef(whole.kind(), whole.name(), "spec.topology")
-              .failed(Subjects.MANIFEST, e.getMessage(), "Correct the Cluster or its class"));
+              .failed(Subjects.MANIFEST, e.getMessage(), "Correct the Cluster or its ClusterClass"));
     }
     return findings;
   }
@@ -99,7 +99,7 @@ final class Checking {
       findings.add(
           whole.unknown(
               Subjects.MANIFEST,
-              "The check does not know this kind in this version",
+              "The check does not recognize this kind and apiVersion",
               "Check apiVersion and kind"));
       return;
     }
@@ -108,14 +108,14 @@ final class Checking {
       findings.add(
           whole.unknown(
               Subjects.MANIFEST,
-              "The check leaves accounts and their rights out",
+              "The check skips ServiceAccounts and RBAC objects",
               "Try them with kubectl apply --dry-run=server"));
       return;
     }
     if (whole.name().isEmpty()) {
       findings.add(
           FieldRef.of(manifest, "metadata.name")
-              .failed(Subjects.MANIFEST, "The object has no name", "Name it"));
+              .failed(Subjects.MANIFEST, "The object has no name", "Set metadata.name"));
       return;
     }
     if (kind.get().namespaced() && manifest.at("/metadata/namespace").asText().isEmpty()) {
@@ -175,8 +175,8 @@ final class Checking {
       findings.add(
           reference.unknown(
               Subjects.CLOUD,
-              "It names no kind of a built-in provider",
-              "Ask the provider's own tools"));
+              "The kind does not belong to a built-in provider",
+              "Use the provider's own tools"));
       return;
     }
     include(cluster.at("/spec/infrastructureRef"));
@@ -186,7 +186,7 @@ final class Checking {
           FieldRef.of(cluster, "spec.controlPlaneRef")
               .unknown(
                   Subjects.MANIFEST,
-                  "Found no such control plane of a built-in kind",
+                  "The control plane was not found, or is not of a built-in kind",
                   "Add it to the files, or correct the reference"));
     }
     List<ObjectNode> owners =
@@ -196,7 +196,7 @@ final class Checking {
             .toList();
     if (owners.size() > MAX_GROUPS) {
       throw ApiFailure.badRequest(
-          "a check takes at most %d groups of machines".formatted(MAX_GROUPS));
+          "a check supports at most %d groups of Machines".formatted(MAX_GROUPS));
     }
     owners.forEach(
         owner -> owner.path("spec").findValues("infrastructureRef").forEach(this::include));
@@ -213,7 +213,7 @@ final class Checking {
       findings.add(
           reference.unknown(
               Subjects.CLOUD,
-              "%s made no check: %s".formatted(owner.service(), answer.message()),
+              "%s could not run the check: %s".formatted(owner.service(), answer.message()),
               AGAIN));
       return;
     }

@@ -58,13 +58,13 @@ public final class Checks implements Endpoint {
         || objects.size() > MAX_OBJECTS
         || !objects.valueStream().allMatch(JsonNode::isObject)) {
       throw ApiFailure.badRequest(
-          "objects: wanted a list of at most %d objects".formatted(MAX_OBJECTS));
+          "objects: expected a list of at most %d objects".formatted(MAX_OBJECTS));
     }
     List<ObjectNode> manifests = objects.valueStream().map(ObjectNode.class::cast).toList();
     long clusters =
         manifests.stream().filter(one -> Planning.kindOf(one).equals("Cluster")).count();
     if (clusters != 1) {
-      throw ApiFailure.badRequest("wanted one Cluster among the objects, found " + clusters);
+      throw ApiFailure.badRequest("expected one Cluster among the objects, found " + clusters);
     }
     boolean search = request.path("search").asBoolean();
     if (search
@@ -73,7 +73,7 @@ public final class Checks implements Endpoint {
                 one ->
                     Planning.kindOf(one).equals("Cluster")
                         && !CheckRequest.isSearchable(Planning.nameOf(one)))) {
-      throw ApiFailure.badRequest("search: allowed only for the Cluster of a qualification");
+      throw ApiFailure.badRequest("search: allowed only for a Cluster that clusterctl qualify creates");
     }
     List<Finding> findings =
         new Checking(new UserView(services, user), namespace, search, providers).run(manifests);

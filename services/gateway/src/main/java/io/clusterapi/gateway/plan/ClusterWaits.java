@@ -78,7 +78,8 @@ public final class ClusterWaits implements Endpoint {
     JsonNode objects = request.path("objects");
     ApiFailure refusal =
         ApiFailure.badRequest(
-            "wanted a time in at, and in objects the Cluster and at most %d objects as the API has served them"
+            ("expected a timestamp in \"at\", and in \"objects\" the Cluster and at most"
+                + " %d objects as returned by the API")
                 .formatted(MAX_OBJECTS));
     if (objects.size() > MAX_OBJECTS || !objects.valueStream().allMatch(JsonNode::isObject)) {
       throw refusal;

@@ -111,13 +111,15 @@ final class Destruction {
 
   private void addWarnings() {
     plan.note(
-        "Volumes and load balancers that the cluster's own workloads made may stay in the cloud.");
+        "Volumes and load balancers created by the cluster's own workloads may remain in"
+            + " the cloud.");
     cluster.at("/metadata/managedFields").findValuesAsText("manager").stream()
         .filter(GITOPS_MANAGERS::contains)
         .forEach(
             manager ->
                 plan.note(
-                    manager + " manages the Cluster. Remove it from Git, or it comes back empty."));
+                    manager + " manages the Cluster. Remove it from Git, or it will be"
+                            + " recreated as an empty cluster."));
     if (Protection.isOn(cluster)) {
       plan.note(
           "The deletion waits while the Cluster has the annotation " + Protection.ANNOTATION + ".");

@@ -34,7 +34,7 @@ import java.util.Optional;
 /** Makes one plan: tries the writes, follows them through the topology, then finds the Machines. */
 final class Planning {
   private static final Kind CLUSTER = Kinds.of(Cluster.class);
-  private static final String REQUESTED = "you ask for it";
+  private static final String REQUESTED = "you requested it";
 
   private final UserView view;
   private final String namespace;
@@ -83,7 +83,7 @@ final class Planning {
     try {
       step.run();
     } catch (UserView.Hidden hidden) {
-      plan.markIncomplete("The plan lacks effects that you may not read: " + hidden.getMessage());
+      plan.markIncomplete("The plan omits effects on objects that you have no permission to read: " + hidden.getMessage());
     }
   }
 
@@ -160,7 +160,7 @@ final class Planning {
           nameOf(object),
           400,
           "",
-          "it belongs to Cluster %s, but the plan is for %s; make one plan for each cluster"
+          "it belongs to Cluster %s, but the plan is for %s; create one plan for each cluster"
               .formatted(own, clusterName));
     }
   }
@@ -180,8 +180,8 @@ final class Planning {
         .ifPresent(
             found ->
                 plan.note(
-                    ("%s %s names a fixed image, so new Machines would run the old version."
-                            + " clusterctl upgrade cluster also changes the image.")
+                    ("%s %s specifies a fixed image, so new Machines would run the old"
+                            + " version. clusterctl upgrade cluster also changes the image.")
                         .formatted(kindOf(found), nameOf(found))));
   }
 
@@ -240,7 +240,7 @@ final class Planning {
       }
     }
     if (written.stream().anyMatch(object -> kindOf(object).equals("ClusterClass"))) {
-      plan.markIncomplete("Other Clusters of the class change too. See: clusterctl topology plan");
+      plan.markIncomplete("Other Clusters that use the ClusterClass change too. See: clusterctl topology plan");
     }
   }
 
@@ -274,7 +274,7 @@ final class Planning {
     planned.plan().warnings().forEach(plan::note);
     describeUpgrade(planned.plan().upgrade());
     for (TopologyChange change : TopologyChange.of(planned.plan(), planned.before(), after)) {
-      plan.add(change, change.remark().isEmpty() ? "the topology asks for it" : change.remark());
+      plan.add(change, change.remark().isEmpty() ? "the topology requires it" : change.remark());
       if (change.action() == Action.DELETE) {
         change.among(planned.before()).ifPresent(machines::expectDeletion);
       } else {

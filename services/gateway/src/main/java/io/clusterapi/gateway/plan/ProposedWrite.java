@@ -29,7 +29,7 @@ record ProposedWrite(String method, Kind kind, String version, String name, Json
    */
   static List<ProposedWrite> readAll(JsonNode changes) {
     if (!changes.isArray() || changes.isEmpty() || changes.size() > MAX_WRITES) {
-      throw ApiFailure.badRequest("changes: wanted a list of 1 to %d writes".formatted(MAX_WRITES));
+      throw ApiFailure.badRequest("changes: expected a list of 1 to %d writes".formatted(MAX_WRITES));
     }
     List<ProposedWrite> writes = new ArrayList<>();
     Set<String> objects = new HashSet<>();
@@ -38,7 +38,7 @@ record ProposedWrite(String method, Kind kind, String version, String name, Json
       ProposedWrite write = read(change, field);
       if (!objects.add(write.kind().kind() + "/" + write.name())) {
         throw ApiFailure.badRequest(
-            field + ": an earlier change names the same object; make one change of both");
+            field + ": an earlier change names the same object; combine the two changes");
       }
       writes.add(write);
     }
@@ -53,13 +53,13 @@ record ProposedWrite(String method, Kind kind, String version, String name, Json
       }
       case "patch" -> {
         if (!change.path("patch").isContainerNode()) {
-          throw ApiFailure.badRequest(field + ".patch: wanted a merge patch or a JSON patch");
+          throw ApiFailure.badRequest(field + ".patch: expected a merge patch or a JSON patch");
         }
         yield of("PATCH", change, change.path("name").asText(), change.path("patch"), field);
       }
       case "delete" ->
           of("DELETE", change, change.path("name").asText(), change.path("none"), field);
-      default -> throw ApiFailure.badRequest(field + ".action: wanted create, patch or delete");
+      default -> throw ApiFailure.badRequest(field + ".action: expected create, patch or delete");
     };
   }
 
@@ -73,7 +73,7 @@ record ProposedWrite(String method, Kind kind, String version, String name, Json
                 () ->
                     ApiFailure.badRequest(
                         field
-                            + ": wanted apiVersion and kind of a namespaced kind of Cluster API"));
+                            + ": expected apiVersion and kind of a namespaced kind of Cluster API"));
     String version = apiVersion.substring(apiVersion.indexOf('/') + 1);
     // The owner judges the name of a new object, and reports it at its field.
     if (!method.equals("POST")) {
@@ -84,7 +84,7 @@ record ProposedWrite(String method, Kind kind, String version, String name, Json
 
   static void checkName(String name, String field) {
     if (!isName(name)) {
-      throw ApiFailure.badRequest(field + ": wanted the name of an object");
+      throw ApiFailure.badRequest(field + ": expected the name of an object");
     }
   }
 

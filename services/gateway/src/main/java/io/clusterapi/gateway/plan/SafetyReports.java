@@ -29,7 +29,7 @@ public final class SafetyReports implements Endpoint {
   private static final int THREADS = 2;
   private static final int MAX_NAMESPACES = 1_000;
   private static final String LATE =
-      "the time ran out: choose one namespace, or run clusterctl get safety";
+      "the report timed out: choose one namespace, or run clusterctl get safety";
 
   private final Plans.Services services;
   private final BackupStatusEndpoint backups;
@@ -73,7 +73,7 @@ public final class SafetyReports implements Endpoint {
             .valueStream()
             .allMatch(name -> name.isTextual() && Names.dnsLabel(name.asText()).isEmpty())) {
       throw ApiFailure.badRequest(
-          "namespaces: wanted a list of at most %d names of namespaces".formatted(MAX_NAMESPACES));
+          "namespaces: expected a list of at most %d namespace names".formatted(MAX_NAMESPACES));
     }
     return given.valueStream().map(JsonNode::asText).distinct().toList();
   }

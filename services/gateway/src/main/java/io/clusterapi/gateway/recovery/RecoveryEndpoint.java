@@ -65,7 +65,8 @@ public final class RecoveryEndpoint implements Endpoint {
   private static boolean asksToStart(JsonNode request) {
     if (!request.isObject() || request.size() != (request.path("start").isBoolean() ? 1 : 0)) {
       throw ApiFailure.badRequest(
-          "wanted an object whose only field is start, with the value true or false; found other content");
+          "expected an object whose only field is start, with the value true or false;"
+              + " found other content");
     }
     return request.path("start").asBoolean();
   }
@@ -82,7 +83,8 @@ public final class RecoveryEndpoint implements Endpoint {
       throw ApiFailure.of(
           409,
           "Conflict",
-          "services of a release that cannot republish still run: %s. Finish the upgrade first"
+          ("these services run an older release that cannot republish its state to Kafka:"
+              + " %s. Finish the upgrade first")
               .formatted(String.join(", ", before.older())));
     }
     return coordinator

@@ -59,7 +59,7 @@ public final class AccessRights implements UserReview {
       if (!spec.path("user").asText().equals(user.name())) {
         return Future.failedFuture(
             change.forbid(
-                "spec.user names another user than \"%s\"; leave it out".formatted(user.name())));
+                "spec.user must be your own user name, \"%s\"; omit the field".formatted(user.name())));
       }
       String namespace = change.call().namespace();
       String role = spec.path("role").asText();
@@ -82,8 +82,9 @@ public final class AccessRights implements UserReview {
   private static String explain(Right assume, User user) {
     String remedy =
         user.ofHost()
-            ? "a role with that right"
-            : "a Role with that right, or a grant with \"access: [%s]\" (capi.gateway.roles-file)"
+            ? "a role with that permission"
+            : ("a Role with that permission, or a grant with \"access: [%s]\""
+                  + " (capi.gateway.roles-file)")
                 .formatted(assume.name());
     return "spec.role is %s, but %s; the user needs %s"
         .formatted(assume.name(), assume.refusal(user), remedy);

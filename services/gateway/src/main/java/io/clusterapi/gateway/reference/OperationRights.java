@@ -57,12 +57,14 @@ public final class OperationRights implements UserReview {
           List.of(Power.PREPARE_UPGRADE));
 
   private enum Power {
-    READ_ALL_KEYS("spec decides where the keys of the namespace's Clusters are stored"),
-    READ_KEYS("a snapshot holds the keys of the Cluster in spec.clusterName"),
+    READ_ALL_KEYS("spec decides where the certificates and credentials of the namespace's Clusters"
+            + " are stored"),
+    READ_KEYS("a snapshot contains the certificates and credentials of the Cluster in spec.clusterName"),
     DESTROY_CONTROL_PLANE("it destroys the control plane of the Cluster in spec.clusterName"),
-    REPLACE_KEYS("it replaces the keys and the Machines of the Cluster in spec.clusterName"),
+    REPLACE_KEYS("it replaces the certificates, credentials and Machines of the Cluster in"
+            + " spec.clusterName"),
     DELETE_CLUSTER("it deletes the Cluster in spec.clusterName"),
-    HOLD_CLUSTERS("spec decides when the namespace's Clusters take their changes"),
+    HOLD_CLUSTERS("spec decides when the namespace's Clusters roll out their changes"),
     PREPARE_UPGRADE("it inspects the Cluster in spec.clusterName as an upgrade does");
 
     private final String why;
@@ -144,7 +146,7 @@ public final class OperationRights implements UserReview {
   }
 
   private static String explain(Power power, Right right, User user) {
-    return "%s, but %s; the user needs that right for %s"
+    return "%s, but %s; the user needs that permission for %s"
         .formatted(
             power.why, right.refusal(user), right.name().isEmpty() ? "all of them" : right.name());
   }
@@ -214,7 +216,7 @@ public final class OperationRights implements UserReview {
       }
       String cause =
           keepsSpecAndStatus(change)
-              ? findOrderInMetadata(change).orElseThrow() + " needs the same rights as the spec: "
+              ? findOrderInMetadata(change).orElseThrow() + " needs the same permissions as the spec: "
               : "";
       return findRefusal(change.call(), findReach(change.object().path("spec")))
           .compose(

@@ -113,7 +113,8 @@ public final class PoolRights implements UserReview {
                       ? Future.succeededFuture()
                       : Future.failedFuture(
                           change.forbid(
-                              "spec names the address pool %s, but %s; the user needs that right"
+                              ("spec names the address pool %s, but %s; the user needs"
+                                  + " that permission")
                                   .formatted(right.name(), right.refusal(user)))));
     }
   }

@@ -116,8 +116,9 @@ public final class ReferenceRights implements UserReview {
       Right right = source.rightToRead();
       String remedy =
           user.ofHost()
-              ? "a role with that right"
-              : "a Role with that right, or a grant with \"secrets: read\" (capi.gateway.roles-file)";
+              ? "a role with that permission"
+              : "a Role with that permission, or a grant with \"secrets: read\""
+                    + " (capi.gateway.roles-file)";
       return authorization
           .allows(user, right)
           .compose(

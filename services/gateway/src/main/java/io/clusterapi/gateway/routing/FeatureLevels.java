@@ -87,7 +87,8 @@ public final class FeatureLevels implements Endpoint {
   private Future<Answer> set(JsonNode wanted, boolean force) {
     if (!wanted.isInt() || wanted.asInt() < Features.FIRST_LEVEL || wanted.asInt() > newest) {
       throw ApiFailure.badRequest(
-          "level: wanted a number from %d to %d, the newest level that the gateway knows; found %s"
+          ("level: expected a number from %d to %d, the newest level that the gateway"
+              + " knows; found %s")
               .formatted(Features.FIRST_LEVEL, newest, wanted.isNumber() ? wanted : "no number"));
     }
     int level = wanted.asInt();
@@ -112,7 +113,8 @@ public final class FeatureLevels implements Endpoint {
       throw ApiFailure.of(
           409,
           "Conflict",
-          "processes that do not know feature level %d still run (services: %s); wait until the rollout has ended"
+          ("processes that do not support feature level %d are still running (services:"
+              + " %s); wait until the rollout has finished")
               .formatted(level, String.join(", ", behind)));
     }
   }
@@ -128,7 +130,9 @@ public final class FeatureLevels implements Endpoint {
       throw ApiFailure.of(
           409,
           "Conflict",
-          "objects need more than feature level %d: %s. Remove these fields and objects, or use --force: an older version keeps them, but does not act on them"
+          ("these objects need a feature level above %d: %s. Remove these fields and"
+              + " objects, or use --force: an older version keeps them, but does not act on"
+              + " them")
               .formatted(level, String.join("; ", users)));
     }
   }

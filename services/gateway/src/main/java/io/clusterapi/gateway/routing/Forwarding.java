@@ -175,7 +175,7 @@ public final class Forwarding {
         .compose(
             answer ->
                 answer.code() == 503 && answer.response().getHeader("Retry-After") != null
-                    ? Future.failedFuture("no process serves")
+                    ? Future.failedFuture("no process of the service is available")
                     : Future.succeededFuture());
   }
 

@@ -70,7 +70,7 @@ public final class Histories {
             readable ->
                 readable.containsAll(shown)
                     ? Future.succeededFuture()
-                    : Future.failedFuture("the user may read fewer kinds"));
+                    : Future.failedFuture("the user can no longer read all kinds in this history"));
   }
 
   public void forward(

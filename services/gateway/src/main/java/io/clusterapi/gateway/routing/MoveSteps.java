@@ -51,7 +51,7 @@ public final class MoveSteps {
   /** Runs a step in the service that the path names, or lists the services if it names none. */
   public Future<Answer> answer(HttpServerRequest request, User user, ApiPath path, long maxBody) {
     if (!request.method().equals(HttpMethod.POST)) {
-      throw ApiFailure.methodNotAllowed("moves take POST only: use clusterctl move");
+      throw ApiFailure.methodNotAllowed("moves support only POST: use clusterctl move");
     }
     return RequestBody.read(request, MoveApi.limit(maxBody))
         .compose(
@@ -91,7 +91,8 @@ public final class MoveSteps {
                               kind.group(),
                               kind.plural(),
                               entry.path("name").asText(),
-                              "only a member of %s may restore accounts and their rights; run the command as such a user"
+                              ("only a member of %s may restore ServiceAccounts and RBAC"
+                                  + " objects; run the command as such a user")
                                   .formatted(User.ADMINS));
                         }));
     // The service gets exactly the fields that were checked.

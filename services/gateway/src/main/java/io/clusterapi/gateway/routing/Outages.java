@@ -63,7 +63,7 @@ public final class Outages {
         : ApiFailure.of(
                 503,
                 "ServiceUnavailable",
-                "the service that owns this kind (%s) does not answer; check that it runs"
+                "the service that owns this kind (%s) does not answer; check that it is running"
                     .formatted(name(owner)))
             .about(SERVICES, name(owner));
   }

@@ -114,6 +114,6 @@ public final class Owners {
 
   private static IllegalStateException invalidUrl(Owner owner, String text) {
     return new IllegalStateException(
-        key(owner) + ": wanted http://HOST:PORT or https://HOST:PORT, found \"" + text + "\"");
+        key(owner) + ": expected http://HOST:PORT or https://HOST:PORT, found \"" + text + "\"");
   }
 }

@@ -72,7 +72,7 @@ public record IdentityUsers(
                 change
                     .warnings()
                     .add(
-                        "The users of %s %s: %s"
+                        "%s %s is used by: %s"
                             .formatted(
                                 change.call().kind().kind(),
                                 change.name(),

@@ -62,7 +62,7 @@ public final class NamespaceGuard {
           ApiFailure.conflict(
               kind,
               "",
-              "%s are deleted when the clusters of the namespace are gone"
+              "%s are deleted only after the namespace's clusters have been deleted"
                   .formatted(kind.resourceName())));
     }
     if (!call.mayCreate()) {

@@ -117,7 +117,7 @@ class AccountTokensTest {
     assertFails(
         authorization.check(new User("other", "", List.of()), LIST),
         403,
-        "RoleBindings do not count");
+        "RoleBindings are ignored");
 
     objects.remove(2L);
     network = Future.succeededFuture();
@@ -146,7 +146,7 @@ class AccountTokensTest {
     secrets = List.of(NEW);
     assertThat(authentication.findByToken(younger).result()).isEqualTo(CI);
     assertFails(
-        authentication.findByToken(token), 401, "from another plane, or its key was retired");
+        authentication.findByToken(token), 401, "from another management plane, or its signing key was retired");
   }
 
   @Test

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Nobody hands out a right that they lack. The account "lead" manages rights, and may not read
+ * Nobody hands out a permission that they lack. The account "lead" manages rights, and may not read
  * Secrets.
  */
 class GrantingTest {
@@ -41,7 +41,7 @@ class GrantingTest {
   private static final String SECRETS =
       "[{'apiGroups':[''],'resources':['secrets'],'verbs':['get']}]";
   private static final String MAPS = SECRETS.replace("secrets", "configmaps");
-  private static final String LACKS = "a right that the user lacks";
+  private static final String LACKS = "a permission that the user lacks";
 
   @TempDir static Path folder;
   private static GatewayServer gateway;
@@ -312,7 +312,7 @@ class GrantingTest {
       assertAnswer(
           post(lead, BINDINGS, binding("b", "Role", "lead", subjects)),
           403,
-          "accounts of another namespace");
+          "ServiceAccounts of another namespace");
     }
   }
 

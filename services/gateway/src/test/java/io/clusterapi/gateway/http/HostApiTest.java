@@ -102,7 +102,7 @@ class HostApiTest {
         List.of(
             "/api/v1/namespaces/a/serviceaccounts/b/token",
             "/apis/rbac.authorization.k8s.io/v1/namespaces/a/rolebindings")) {
-      assertThat(nobody.post(path, "{}").message()).contains("those of the host cluster");
+      assertThat(nobody.post(path, "{}").message()).contains("managed by the host cluster");
     }
   }
 
@@ -232,7 +232,7 @@ class HostApiTest {
       GatewayClient.Reply refused = as("bob", "GET", CLUSTERS);
 
       assertThat(refused.code()).isEqualTo(503);
-      assertThat(refused.message()).contains("does not say whether \"bob\" may do this");
+      assertThat(refused.message()).contains("cannot authorize \"bob\"");
       assertThat(nobody.send("GET", CLUSTERS, "Bearer unheard-of", null).code()).isEqualTo(503);
       assertThat(nobody.get(CLUSTERS).code()).as("the gateway's own").isEqualTo(200);
     } finally {

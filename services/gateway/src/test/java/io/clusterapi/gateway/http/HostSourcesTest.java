@@ -312,7 +312,7 @@ class HostSourcesTest {
     assertThat(refused.message()).contains("namespaces \"taem\" not found");
 
     assertThat(client.post(SECRETS, secret("a", "b")).message())
-        .contains("secrets are those of the host cluster");
+        .contains("secrets are managed by the host cluster");
   }
 
   @Test
@@ -351,7 +351,7 @@ class HostSourcesTest {
             () -> client.get(CLUSTERS + "/demo").body().at("/metadata").has("deletionTimestamp"));
     GatewayClient.Reply early = client.send("DELETE", SETS, GatewayClient.ADMIN, null);
     assertThat(early.code()).isEqualTo(409);
-    assertThat(early.message()).contains("when the clusters of the namespace are gone");
+    assertThat(early.message()).contains("after the namespace's clusters have been deleted");
     assertThat(stored("csi").has("data")).as("a cluster may need it to its end").isTrue();
 
     client.send(

@@ -197,7 +197,7 @@ class PlansTest {
     JsonNode plan = plan(EDITOR, "shop", create(foreign)).body();
 
     assertThat(plan.path("complete").asBoolean()).isFalse();
-    assertThat(plan.path("notes").toString()).contains("you may not read", "platform");
+    assertThat(plan.path("notes").toString()).contains("no permission to read", "platform");
     assertThat(summarize(plan, "objects", "kind")).containsExactly("Create Cluster");
   }
 
@@ -233,16 +233,16 @@ class PlansTest {
   void malformedPlansAreRefusedByTheirField() {
     String one = delete("Machine", "m");
 
-    assertThat(plan(ADMIN, "demo", "").message()).startsWith("changes: wanted");
+    assertThat(plan(ADMIN, "demo", "").message()).startsWith("changes: expected");
     assertThat(plan(ADMIN, "demo", String.join(",", Collections.nCopies(51, one))).message())
-        .startsWith("changes: wanted");
+        .startsWith("changes: expected");
     assertThat(plan(ADMIN, "demo", one + "," + one).message()).startsWith("changes[1]: an earlier");
     assertThat(plan(ADMIN, "demo", delete("Machine", "")).message()).startsWith("changes[0].name");
-    assertThat(plan(ADMIN, "a,b", one).message()).startsWith("cluster: wanted");
+    assertThat(plan(ADMIN, "a,b", one).message()).startsWith("cluster: expected");
     assertThat(
             plan(ADMIN, "demo", delete("Secret", "s").replace("cluster.x-k8s.io/v1beta2", "v1"))
                 .message())
-        .startsWith("changes[0]: wanted apiVersion and kind");
+        .startsWith("changes[0]: expected apiVersion and kind");
     assertThat(client.get(PLANS).code()).isEqualTo(405);
   }
 

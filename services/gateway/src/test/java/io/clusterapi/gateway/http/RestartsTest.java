@@ -161,7 +161,7 @@ class RestartsTest {
     elapsed = OwnerWaits.RESTART;
     WholeAnswer later = finish(send("POST", CLUSTERS, "{}"));
 
-    assertThat(later.body().toString()).contains("check that it runs");
+    assertThat(later.body().toString()).contains("check that it is running");
     assertThat(later.response().getHeader("Retry-After")).isNull();
   }
 

@@ -134,7 +134,7 @@ class SignInTest {
         .startsWith("__Host-capi-session-")
         .contains("Secure", "HTTPOnly", "SameSite=Strict", "Max-Age=28800");
     assertThat(Browser.of(signedIn).list(first, "any").code()).isEqualTo(200);
-    assertThat(signIn(first, "link", secret).message()).contains("was used, or has expired");
+    assertThat(signIn(first, "link", secret).message()).contains("was already used, or has expired");
     assertThat(GATEWAYS.get(1).audited).contains("root create sessions 201");
   }
 
@@ -251,7 +251,7 @@ class SignInTest {
               new String[] {"Origin", "null"})) {
         for (String path : List.of(create, "/auth/links", "/auth/session")) {
           assertThat(browser.send("POST", path, null, CLUSTER, foreign).message())
-              .contains("a page of another site");
+              .contains("cross-origin requests");
         }
         assertThat(browser.send("POST", create, ADMIN, CLUSTER, foreign).code()).isEqualTo(201);
       }
@@ -297,7 +297,7 @@ class SignInTest {
                     .authorize(address, Map.of())
                     .replaceFirst("code=[^&]*", "error=access_denied"),
                 cookie))
-        .contains("refused the sign-in (access_denied)");
+        .contains("rejected the sign-in (access_denied)");
   }
 
   /** Returns the address to which the gateway sends the browser. */

@@ -60,7 +60,7 @@ class FeatureLevelsTest {
 
     assertThat(post(ADMIN, "{}").result().body().path("highest").asInt()).isOne();
     assertThat(post(ADMIN, "{\"level\":2,\"force\":true}").cause())
-        .hasMessageContaining("do not know feature level 2 still run (services: machine)");
+        .hasMessageContaining("do not support feature level 2 are still running (services: machine)");
     assertThat(storedLevels()).containsOnly(1);
 
     machines.put("highest", 2);
@@ -89,7 +89,7 @@ class FeatureLevelsTest {
         .allSatisfy(
             level ->
                 assertThat(post(ADMIN, "{\"level\":" + level + "}").cause())
-                    .hasMessageContaining("wanted a number from 1 to 2"));
+                    .hasMessageContaining("expected a number from 1 to 2"));
     assertThat(storedLevels()).containsOnly(1);
   }
 

@@ -73,12 +73,12 @@ public final class HostIdentities implements HostUsers {
             })
         .recover(
             failure -> {
-              LOG.warnf("the host cluster answers no TokenReview: %s", failure.getMessage());
+              LOG.warnf("a TokenReview in the host cluster failed: %s", failure.getMessage());
               return Future.failedFuture(
                   ApiFailure.unavailable(
                       RETRY_AFTER_SECONDS,
-                      "the API server of the host cluster does not say whose token this is; try"
-                          + " again shortly"));
+                      "cannot authenticate the token: the TokenReview in the host cluster"
+                          + " failed; try again shortly"));
             });
   }
 
@@ -129,9 +129,10 @@ public final class HostIdentities implements HostUsers {
     public void onListed() {
       if (trust == null) {
         LOG.error(
-            "the host cluster has no ConfigMap kube-system/extension-apiserver-authentication, so"
-                + " it passes on no requests; its API server creates it when request headers are set"
-                + " up (--requestheader-client-ca-file)");
+            "the host cluster has no ConfigMap"
+                + " kube-system/extension-apiserver-authentication, so it cannot proxy requests"
+                + " to the gateway; its API server creates it when request headers are set up"
+                + " (--requestheader-client-ca-file)");
         trust = HostTrust.NOBODY;
       }
     }

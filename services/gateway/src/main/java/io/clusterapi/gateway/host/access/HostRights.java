@@ -78,11 +78,12 @@ public final class HostRights implements HostAuthorizer {
         .recover(
             failure -> {
               LOG.warnf(
-                  "the host cluster answers no SubjectAccessReview: %s", failure.getMessage());
+                  "a SubjectAccessReview in the host cluster failed: %s", failure.getMessage());
               return Future.failedFuture(
                   ApiFailure.unavailable(
                       RETRY_AFTER_SECONDS,
-                      "the API server of the host cluster does not say whether \"%s\" may do this; try again shortly"
+                      ("cannot authorize \"%s\": the SubjectAccessReview in the host"
+                          + " cluster failed; try again shortly")
                           .formatted(user.name())));
             });
   }

@@ -149,7 +149,7 @@ record HostTrust(
     try {
       return List.of(Mapper.json().readValue(data.path(key).asText(), String[].class));
     } catch (IOException e) {
-      throw new IllegalArgumentException(key + ": wanted a JSON list of names", e);
+      throw new IllegalArgumentException(key + ": expected a JSON list of names", e);
     }
   }
 }

@@ -106,7 +106,7 @@ public final class HostAdmission implements WriteReview {
   public Future<Change> mutate(Change change) {
     Optional<String> problem = findProblem();
     if (problem.isPresent()) {
-      String message = "cannot apply the admission of the host cluster: " + problem.get();
+      String message = "cannot apply the host cluster's admission control: " + problem.get();
       return Future.failedFuture(
           isReady()
               ? ApiFailure.of(503, "ServiceUnavailable", message)

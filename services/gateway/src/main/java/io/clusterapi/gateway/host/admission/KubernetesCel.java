@@ -52,7 +52,7 @@ final class KubernetesCel {
       if (tree.getReferenceMap().values().stream()
           .anyMatch(used -> used.overloadIds().contains("lists_range"))) {
         throw new CelScope.Failure(
-            "the gateway cannot compile it: lists.range would allocate beyond any budget");
+            "the gateway cannot compile it: lists.range would exceed the cost budget");
       }
       program = CEL.createProgram(tree);
       if (PROGRAMS.size() >= MAX_CACHED_PROGRAMS) {

@@ -100,7 +100,7 @@ final class PolicyParams {
                 return Future.failedFuture(
                     answer.message()
                         + (answer.code() == 403
-                            ? "; let the gateway's service account get and list the params"
+                            ? "; allow the gateway's ServiceAccount to get and list the params"
                             : ""));
               }
               if (!answer.body().at("/metadata/continue").asText().isEmpty()) {

@@ -35,7 +35,7 @@ final class WebhookClient {
             .findFirst()
             .map(version -> "admission.k8s.io/" + version);
     if (apiVersion.isEmpty()) {
-      return Future.failedFuture("admissionReviewVersions: wanted v1 or v1beta1");
+      return Future.failedFuture("admissionReviewVersions: expected v1 or v1beta1");
     }
     ObjectNode review =
         Mapper.json()
@@ -65,7 +65,7 @@ final class WebhookClient {
       return Future.failedFuture("the webhook answered " + answer.code());
     }
     if (!response.isObject()) {
-      return Future.failedFuture("the answer is no AdmissionReview with a response");
+      return Future.failedFuture("expected an AdmissionReview with a response");
     }
     boolean strict = review.path("apiVersion").asText().endsWith("/v1");
     if (strict

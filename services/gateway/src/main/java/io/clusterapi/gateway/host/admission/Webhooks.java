@@ -153,7 +153,7 @@ final class Webhooks {
     }
     return response.path("patchType").asText("JSONPatch").equals("JSONPatch")
         ? Future.succeededFuture(response)
-        : Future.failedFuture("patchType: wanted JSONPatch");
+        : Future.failedFuture("patchType: expected JSONPatch");
   }
 
   /**

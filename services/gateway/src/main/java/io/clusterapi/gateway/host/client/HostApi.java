@@ -192,8 +192,8 @@ public final class HostApi {
                 .formatted(
                     code,
                     resource.plural(),
-                    code == 403 ? "; apply the roles of the component host-api" : "")
-            : "cannot watch the host's %s, trying again: %s"
+                    code == 403 ? "; apply the RBAC roles of the kustomize component host-api" : "")
+            : "cannot watch the host cluster's %s, trying again: %s"
                 .formatted(
                     resource.plural(), PlainWords.known(cause).orElse("its answer is not usable"));
     if (!problem.equals(lastProblem.getAndSet(problem))) {

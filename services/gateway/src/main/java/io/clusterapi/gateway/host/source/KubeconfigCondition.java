@@ -49,7 +49,7 @@ final class KubeconfigCondition {
     String reason = refusal.substring(0, Math.min(refusal.length(), MAX_MESSAGE_LENGTH));
     return write(
         kubeconfig,
-        "The host cluster refuses %s: %s. The gateway keeps trying."
+        "The host cluster rejected %s: %s. The gateway keeps trying."
             .formatted(kubeconfig.source(), reason));
   }
 

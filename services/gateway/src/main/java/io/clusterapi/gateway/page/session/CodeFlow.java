@@ -96,7 +96,7 @@ final class CodeFlow {
     String code = request.getParam("code", "");
     if (code.isEmpty()) {
       return refuse(
-          "The identity provider refused the sign-in (%s)."
+          "The identity provider rejected the sign-in (%s)."
               .formatted(errorCode(request.getParam("error", ""))));
     }
     Map<String, String> form =
@@ -151,8 +151,9 @@ final class CodeFlow {
                 answer.ok() && answer.body().hasNonNull("id_token")
                     ? Future.succeededFuture(answer.body().path("id_token").asText())
                     : refuse(
-                        ("The identity provider gave no ID token (%s). Sign in again, or check"
-                                + " capi.oidc.client-id, .client-secret-file and .scopes.")
+                        ("The identity provider returned no ID token (%s). Sign in"
+                                + " again, or check capi.oidc.client-id, .client-secret-file"
+                                + " and .scopes.")
                             .formatted(errorCode(answer.body().path("error").asText()))));
   }
 
@@ -172,7 +173,7 @@ final class CodeFlow {
     String token = document.path("token_endpoint").asText();
     try {
       if (!document.path("issuer").asText().equals(issuer.issuer())) {
-        throw new IllegalStateException("issuer: wanted the value of capi.oidc.issuer");
+        throw new IllegalStateException("issuer: expected the value of capi.oidc.issuer");
       }
       OidcSettings.checkAddress("authorization_endpoint", authorization);
       OidcSettings.checkAddress("token_endpoint", token);

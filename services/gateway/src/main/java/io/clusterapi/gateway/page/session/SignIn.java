@@ -90,10 +90,10 @@ public final class SignIn {
   private Future<Answer> createLink(HttpServerRequest request) {
     if (request.headers().contains(SessionUsers.HEADER)) {
       throw ApiFailure.of(
-          403, "Forbidden", "a session cannot make links; use a client certificate or a token");
+          403, "Forbidden", "a web UI session cannot create sign-in links; use a client certificate or a token");
     }
     if (request.headers().contains("Impersonate-User")) {
-      throw ApiFailure.badRequest("a link signs in its maker; leave out Impersonate-User (--as)");
+      throw ApiFailure.badRequest("a sign-in link is only for the user who creates it; omit Impersonate-User (--as)");
     }
     Secret secret = Secret.random();
     String token = Authentication.readBearerToken(request).orElse("");
@@ -127,7 +127,7 @@ public final class SignIn {
         .compose(
             body -> {
               if (body.has("link") == body.has("token")) {
-                throw ApiFailure.badRequest("wanted either the field link or the field token");
+                throw ApiFailure.badRequest("expected either the field link or the field token");
               }
               return body.has("link")
                   ? useLink(request, new Secret(body.path("link").asText()))
@@ -145,7 +145,8 @@ public final class SignIn {
                         ApiFailure.of(
                             401,
                             "Unauthorized",
-                            "This link was used, or has expired. ./capi page prints a new link.")))
+                            "This link was already used, or has expired. ./capi page"
+                                + " prints a new link.")))
         .compose(sessions::checkToken)
         .compose(link -> startSession(request, link.user(), link.token()));
   }
@@ -159,7 +160,7 @@ public final class SignIn {
             failure ->
                 Future.failedFuture(
                     failure instanceof ApiFailure refused && refused.code() == 401
-                        ? ApiFailure.of(401, "Unauthorized", "This token is wrong, or has expired.")
+                        ? ApiFailure.of(401, "Unauthorized", "This token is invalid, or has expired.")
                         : failure))
         .compose(known -> startSession(request, known, token));
   }

@@ -29,7 +29,7 @@ public record SignInSettings(
     url = url.map(text -> parseUrl("capi.page.url", text));
     if (sessionLife.compareTo(Duration.ofMinutes(1)) < 0) {
       throw new IllegalStateException(
-          "capi.page.session-life: wanted a minute or more, found " + sessionLife);
+          "capi.page.session-life: expected a minute or more, found " + sessionLife);
     }
     clientSecretFile.ifPresent(SignInSettings::readSecret);
   }
@@ -39,7 +39,7 @@ public record SignInSettings(
     String url = text.replaceFirst("/$", "");
     if (!url.matches("https://[^/?#@\\s]+")) {
       throw new IllegalStateException(
-          key + ": wanted https://HOST or https://HOST:PORT, found \"" + url + "\"");
+          key + ": expected https://HOST or https://HOST:PORT, found \"" + url + "\"");
     }
     return url;
   }
