@@ -67,7 +67,7 @@ public final class CertificateAuthority {
       return signedByItself(
           new X500Principal("CN=" + name), serial(), pair.getPublic(), pair.getPrivate(), now);
     } catch (GeneralSecurityException | CertIOException e) {
-      throw new IllegalStateException("cannot make an authority", e);
+      throw new IllegalStateException("cannot create a CA", e);
     }
   }
 
@@ -100,7 +100,7 @@ public final class CertificateAuthority {
           key,
           now);
     } catch (GeneralSecurityException | CertIOException e) {
-      throw new IllegalStateException("cannot renew the authority's certificate", e);
+      throw new IllegalStateException("cannot renew the CA certificate", e);
     }
   }
 

@@ -9,7 +9,7 @@ public final class PemException extends PkiException {
     NO_CERTIFICATE("no CERTIFICATE block found in the PEM data"),
     DAMAGED_CERTIFICATE("the CERTIFICATE block is not a readable X.509 certificate"),
     NO_KEY("no private key block found in the PEM data"),
-    ENCRYPTED_KEY("the private key needs a pass phrase"),
+    ENCRYPTED_KEY("the private key is encrypted with a passphrase"),
     DAMAGED_KEY("the private key block cannot be decoded"),
     OTHER_ALGORITHM("the private key and the certificate have different algorithms");
 

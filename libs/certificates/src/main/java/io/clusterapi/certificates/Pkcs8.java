@@ -37,7 +37,7 @@ final class Pkcs8 {
             .findFirst()
             .map(field -> element(SEQUENCE, HEX.parseHex(EC), child(field, 0)))
             .or(() -> certified.map(key -> child(key.getEncoded(), 0)))
-            .orElseThrow(() -> new IllegalArgumentException("the key names no curve"));
+            .orElseThrow(() -> new IllegalArgumentException("the EC key does not specify a curve"));
     return wrap(algorithm, sec1);
   }
 

@@ -49,7 +49,7 @@ public final class ReloadedFiles<T> implements Supplier<T> {
     public String plainWords() {
       return "the file of %s cannot be used (%s)"
           .formatted(
-              key, PlainWords.known(getCause()).orElse("its content is wrong; the log says where"));
+              key, PlainWords.known(getCause()).orElse("its content is invalid; see the log for details"));
     }
   }
 
@@ -121,7 +121,8 @@ public final class ReloadedFiles<T> implements Supplier<T> {
             why ->
                 new HealthIndicator.Trouble(
                     key,
-                    "The service still uses what it read earlier, because %s. Mend the file before a restart."
+                    ("The service still uses the previous content, because %s. Fix the"
+                        + " file before a restart.")
                         .formatted(why.plainWords())));
   }
 

@@ -38,6 +38,6 @@ public final class Signing {
     if (key instanceof ECPublicKey ec) {
       return ec.getParams().getOrder().bitLength() > 256 ? "SHA384withECDSA" : "SHA256withECDSA";
     }
-    throw new PkiException("an authority's key must be RSA or EC, found " + key.getAlgorithm());
+    throw new PkiException("a CA key must be RSA or EC, found " + key.getAlgorithm());
   }
 }

@@ -89,7 +89,9 @@ final class HeapShortage {
   private String describe(long usedBytes, double time) {
     return String.format(
         Locale.ROOT,
-        "%s is short of heap. A full collection left %d MB in use, and the heap has room for %d MB of lasting objects. Collections took %d %% of the last minute. Raise %s.",
+        "%s is short of heap. A full garbage collection left %d MB in use, and the heap"
+            + " has room for %d MB of long-lived objects. Collections took %d %% of the last"
+            + " minute. Raise %s.",
         process,
         usedBytes / MEGABYTE,
         roomBytes / MEGABYTE,

@@ -61,7 +61,7 @@ public final class PlainWords {
   private static final List<Cause> CAUSES =
       List.of(
           cause("the database's disk is full", DATABASE, "no space left|\\(53100\\)"),
-          cause("the database takes no writes", DATABASE, "read-only transaction"),
+          cause("the database is read-only", DATABASE, "read-only transaction"),
           cause("the database has too many connections", DATABASE, "too many clients|\\(53300\\)"),
           cause(
               "the database is starting or stopping",
@@ -73,9 +73,9 @@ public final class PlainWords {
           cause("the process has run out of memory", "OutOfMemoryError"),
           cause("there is no such file", "NoSuchFileException"),
           cause("there is no such file", "FileNotFoundException", "no such file"),
-          cause("the permission is denied", "AccessDeniedException", "^/"),
-          cause("the permission is denied", "IOException", "permission denied"),
-          cause("it is a folder", "IOException", "is a directory"),
+          cause("permission denied", "AccessDeniedException", "^/"),
+          cause("permission denied", "IOException", "permission denied"),
+          cause("it is a directory", "IOException", "is a directory"),
           cause("the text is not UTF-8", "CharacterCodingException"),
           cause("TLS failed: the server's certificate has expired", "CertificateExpiredException"),
           cause(
@@ -86,18 +86,18 @@ public final class PlainWords {
               TLS,
               "no (subject alternative|name matching)"),
           cause(
-              "TLS failed: the server's certificate is not signed by a trusted authority",
+              "TLS failed: the server's certificate is not signed by a trusted CA",
               TLS,
               "pkix|certification path|trust anchors|trustanchors"),
           cause(
-              "TLS failed: the server refuses the client's certificate",
+              "TLS failed: the server rejects the client's certificate",
               TLS,
               "alert: .*(certificate|unknown_ca)"),
           cause(
               "TLS failed: the server does not speak TLS",
               TLS,
               "not an ssl/tls record|unsupported or unrecognized ssl"),
-          cause("the host's name is unknown", "UnknownHostException UnresolvedAddressException"),
+          cause("the host name cannot be resolved", "UnknownHostException UnresolvedAddressException"),
           cause("there is no route to the host", "NoRouteToHostException"),
           cause("there is no route to the host", TRANSPORT, "no route to host|is unreachable"),
           cause(

@@ -32,7 +32,8 @@ public final class ProductFault {
     return PlainWords.known(failure)
         .orElseGet(
             () ->
-                "this is a fault of the product; report it with the entry of the service's log that has the fault ID "
+                "this is a bug in the product; report it with the service's log entry for"
+                    + " fault ID "
                     + id(failure));
   }
 

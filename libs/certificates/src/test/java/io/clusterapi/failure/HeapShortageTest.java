@@ -21,7 +21,7 @@ class HeapShortageTest {
 
     assertThat(shortage.find())
         .contains(
-            "machine-svc is short of heap. A full collection left 97 MB in use, and the heap has room for 100 MB of lasting objects. Collections took 2 % of the last minute. Raise capi.local.heap.");
+            "machine-svc is short of heap. A full garbage collection left 97 MB in use, and the heap has room for 100 MB of long-lived objects. Collections took 2 % of the last minute. Raise capi.local.heap.");
   }
 
   @Test

@@ -41,13 +41,13 @@ class PlainWordsTest {
         arguments(new SocketException("Connection reset"), "the connection was closed"),
         arguments(new HttpTimeoutException("GET /?sig=" + SECRET), "no answer in time"),
         arguments(new ConnectException("connection timed out: " + SECRET), "no answer in time"),
-        arguments(new UnknownHostException(SECRET), "the host's name is unknown"),
+        arguments(new UnknownHostException(SECRET), "the host name cannot be resolved"),
         arguments(
             new ConnectException().initCause(new UnresolvedAddressException()),
-            "the host's name is unknown"),
+            "the host name cannot be resolved"),
         arguments(
             new SSLHandshakeException(path).initCause(new CertPathValidatorException("x")),
-            "TLS failed: the server's certificate is not signed by a trusted authority"),
+            "TLS failed: the server's certificate is not signed by a trusted CA"),
         arguments(
             new SSLHandshakeException(path).initCause(new CertificateExpiredException()),
             "TLS failed: the server's certificate has expired"),
@@ -56,9 +56,9 @@ class PlainWordsTest {
             "TLS failed: the server's certificate is for another name"),
         arguments(
             new SSLHandshakeException("Received fatal alert: bad_certificate"),
-            "TLS failed: the server refuses the client's certificate"),
+            "TLS failed: the server rejects the client's certificate"),
         arguments(new IOException("No space left on device"), "the disk is full"),
-        arguments(new AccessDeniedException("/" + SECRET), "the permission is denied"),
+        arguments(new AccessDeniedException("/" + SECRET), "permission denied"),
         arguments(
             new SQLException("could not extend file: No space left on device"),
             "the database's disk is full"),
@@ -91,7 +91,7 @@ class PlainWordsTest {
     assertThat(PlainWords.of(catchThrowable(() -> Files.readString(folder.resolve("none")))))
         .isEqualTo("there is no such file");
     assertThat(PlainWords.of(catchThrowable(() -> Files.readString(folder))))
-        .isEqualTo("it is a folder");
+        .isEqualTo("it is a directory");
   }
 
   @Test
@@ -110,7 +110,7 @@ class PlainWordsTest {
     assertThat(PlainWords.of(catchThrowable(() -> Integer.parseInt(SECRET))))
         .isEqualTo("the text does not have the expected form");
     assertThat(PlainWords.of(new SQLException("duplicate key (" + SECRET + ")")))
-        .contains("a fault of the product")
+        .contains("a bug in the product")
         .doesNotContain(SECRET);
   }
 
@@ -125,7 +125,7 @@ class PlainWordsTest {
     String id = told.get(0).substring(told.get(0).lastIndexOf(' ') + 1);
 
     assertThat(told.get(0))
-        .startsWith("cannot list the Secrets: this is a fault of the product")
+        .startsWith("cannot list the Secrets: this is a bug in the product")
         .doesNotContain(SECRET, "Exception")
         .isEqualTo(told.get(1));
     assertThat(log).hasSize(2).allMatch(entry -> entry.contains("fault ID " + id));

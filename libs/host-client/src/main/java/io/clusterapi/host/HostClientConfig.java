@@ -83,7 +83,7 @@ public class HostClientConfig {
       }
       return file;
     } catch (IOException | GeneralSecurityException e) {
-      throw new IllegalStateException("cannot write a trust store to the temporary folder", e);
+      throw new IllegalStateException("cannot write a trust store to the temporary directory", e);
     }
   }
 }

@@ -44,8 +44,8 @@ public record HostSettings(URI url, Path tokenFile, Path caFile) {
     String host = environment.get("KUBERNETES_SERVICE_HOST");
     if (host == null || host.isBlank()) {
       throw new IllegalStateException(
-          "capi.host.enabled is set, but this process runs in no Pod: set capi.host.url to the"
-              + " address of the cluster's API server");
+          "capi.host.enabled is set, but this process is not running in a Pod: set"
+              + " capi.host.url to the address of the cluster's API server");
     }
     String address = host.indexOf(':') < 0 ? host : "[" + host + "]";
     return "https://" + address + ":" + environment.getOrDefault("KUBERNETES_SERVICE_PORT", "443");
@@ -71,8 +71,8 @@ public record HostSettings(URI url, Path tokenFile, Path caFile) {
 
   private static IllegalStateException invalidUrl(String found) {
     return new IllegalStateException(
-        "capi.host.url: wanted https://HOST:PORT (http only on this machine's own addresses),"
-            + " found \""
+        "capi.host.url: expected https://HOST:PORT (http only for this machine's own"
+            + " addresses), found \""
             + found
             + "\"");
   }

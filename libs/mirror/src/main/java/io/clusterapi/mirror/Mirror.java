@@ -109,7 +109,7 @@ public final class Mirror implements AutoCloseable {
       logged.clear();
     }
     if (logged.add(problem)) {
-      LOG.warning("The mirror waits and tries again. " + problem);
+      LOG.warning("The mirror will retry. " + problem);
     }
   }
 
@@ -203,7 +203,7 @@ public final class Mirror implements AutoCloseable {
       if (converted.size() < records.size()) {
         unreadable += records.size() - converted.size();
         LOG.warning(
-            "The mirror skips %d records of %s, the last at %s"
+            "The mirror skipped %d unreadable records of %s, the last at %s"
                 .formatted(records.size() - converted.size(), partition, reason));
       }
       copies.addAll(converted);

@@ -39,7 +39,8 @@ public record MirrorSettings(
       // The value is not shown: it may hold a password.
       throw new WrongSetting(
           REGISTRY
-              + ": wanted http://HOST:PORT/PATH or https://HOST:PORT/PATH, without user and query");
+              + ": expected http://HOST:PORT/PATH or https://HOST:PORT/PATH, without a"
+                    + " user name or query");
     }
     Optional<String> username = settings.apply(USERNAME);
     Optional<Path> password = settings.apply(PASSWORD_FILE).map(Path::of);
@@ -85,7 +86,7 @@ public record MirrorSettings(
         .orElseThrow(
             () ->
                 new WrongSetting(
-                    "%s: %s is no public topic: choose among %s"
+                    "%s: %s is not a public topic: choose from %s"
                         .formatted(
                             TOPICS, name, publicTopics().stream().map(Topic::name).toList())));
   }

@@ -24,7 +24,7 @@ final class WireFormat {
   byte[] convert(Topic topic, byte[] value) throws Registry.Failure, InterruptedException {
     // A broken value would stop every consumer of the copy.
     if (!topic.records().contains(codec.decode(value).getClass())) {
-      throw new EventCodec.UnreadableEvent("a record of another topic");
+      throw new EventCodec.UnreadableEvent("the record belongs to another topic");
     }
     int id = registry.register(MirrorSettings.copyOf(topic.name()), codec.findWriter(value));
     int length = value.length - OWN_HEADER;

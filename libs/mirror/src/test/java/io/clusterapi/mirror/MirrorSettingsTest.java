@@ -21,13 +21,13 @@ class MirrorSettingsTest {
         .doesNotContain(Topics.MANIFESTS, Topics.MACHINE_COMMANDS, Topics.PROVISIONING_AWS);
     assertThatThrownBy(
             () -> read("http://127.0.0.1:1", Map.of("capi.mirror.topics", "capi.manifests.v1")))
-        .hasMessageStartingWith("capi.mirror.topics: capi.manifests.v1 is no public topic");
+        .hasMessageStartingWith("capi.mirror.topics: capi.manifests.v1 is not a public topic");
   }
 
   @Test
   void aPasswordInTheAddressIsRefusedAndNotShown() {
     assertThatThrownBy(() -> read("https://me:hunter2@127.0.0.1:1", Map.of()))
-        .hasMessageStartingWith("capi.mirror.registry.url: wanted")
+        .hasMessageStartingWith("capi.mirror.registry.url: expected")
         .hasMessageNotContaining("hunter2");
   }
 

@@ -35,7 +35,7 @@ public record DatabaseAddress(
           "capi.postgres.url has to be postgresql://HOST:PORT/DATABASE with one host%s."
               .formatted(
                   url.contains(",")
-                      ? ", the one that leads to the server that takes writes"
+                      ? ", which must point to the primary server"
                       : ", and ?NAME=VALUE&NAME=VALUE for parameters"));
     }
     String host = parts.group(3);

@@ -37,31 +37,36 @@ public final class DatabaseRefusal {
       return null;
     }
     if (said.contains("certification path") || said.contains("PKIX")) {
-      return "its certificate is of an authority that is not trusted. Set capi.postgres.tls.ca to the PEM file with the authority's certificate.";
+      return "its certificate is not signed by a trusted CA. Set capi.postgres.tls.ca to the"
+              + " PEM file with the CA certificate.";
     }
     if (said.contains("could not be verified by hostnameverifier") || said.contains("hostname")) {
-      return "its certificate is for other names. Use a name of the certificate in capi.postgres.url, or set capi.postgres.tls.mode to verify-ca.";
+      return "its certificate does not match the host name. Use one of the certificate's"
+              + " names in capi.postgres.url, or set capi.postgres.tls.mode to verify-ca.";
     }
     if (said.contains("does not support SSL")) {
-      return "it does not speak TLS, which capi.postgres.tls.mode=%s asks for."
+      return "it does not support TLS, which capi.postgres.tls.mode=%s requires."
           .formatted(settings.mode().text());
     }
     if (said.contains("valid client certificate") || said.contains("fatal alert")) {
       return settings.certificate() == null
-          ? "it wants a client certificate. Set capi.postgres.tls.certificate and capi.postgres.tls.key."
-          : "it refuses the client certificate of capi.postgres.tls.certificate (%s)."
+          ? "it requires a client certificate. Set capi.postgres.tls.certificate and"
+                + " capi.postgres.tls.key."
+          : "it rejects the client certificate of capi.postgres.tls.certificate (%s)."
               .formatted(said);
     }
     return switch (state) {
       case "28P01" ->
-          "it refuses the password of user %s. Check capi.postgres.username and capi.postgres.password-file or capi.postgres.password."
+          ("it rejects the password of user %s. Check capi.postgres.username and"
+              + " capi.postgres.password-file or capi.postgres.password.")
               .formatted(settings.username());
       case "28000" ->
-          "it does not let user %s in (%s). Check capi.postgres.username and capi.postgres.tls.mode, which is %s."
+          ("it denies access to user %s (%s). Check capi.postgres.username and"
+              + " capi.postgres.tls.mode, which is %s.")
               .formatted(settings.username(), said, settings.mode().text());
       case "3D000" -> "it has no database of that name. Create it, or change capi.postgres.url.";
       case "42704" ->
-          "it does not know a parameter of capi.postgres.url (%s). Take the parameter away."
+          "it does not recognize a parameter in capi.postgres.url (%s). Remove the parameter."
               .formatted(said);
       // The server wants a login that this client cannot give.
       case "08004" -> said + " (capi.postgres.*)";

@@ -72,7 +72,8 @@ public record DatabaseSettings(
     Path key = file(set, PREFIX + "tls.key", parameters.remove("sslkey"));
     if ((certificate == null) != (key == null)) {
       throw new WrongSetting(
-          "capi.postgres.tls.certificate and capi.postgres.tls.key belong together: set both, or none for no client certificate.");
+          "capi.postgres.tls.certificate and capi.postgres.tls.key must be set together:"
+              + " set both, or neither to use no client certificate.");
     }
     String inUrl = parameters.remove("sslmode");
     TlsMode mode =
@@ -85,7 +86,8 @@ public record DatabaseSettings(
             .orElse(ca == null ? TlsMode.PREFER : TlsMode.VERIFY_FULL);
     if (mode == TlsMode.DISABLE && (ca != null || certificate != null)) {
       throw new WrongSetting(
-          "capi.postgres.tls.mode is disable, which does not use the files of capi.postgres.tls.*: set it to verify-full, or take the files away.");
+          "capi.postgres.tls.mode is disable, which does not use the files of"
+              + " capi.postgres.tls.*: set it to verify-full, or remove those settings.");
     }
     for (String schema : new String[] {"search_path", "currentSchema"}) {
       if (parameters.containsKey(schema)) {

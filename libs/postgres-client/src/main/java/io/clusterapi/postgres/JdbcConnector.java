@@ -67,7 +67,9 @@ public record JdbcConnector(DatabaseSettings settings) {
       for (int round = 0; round < ROUNDS; round++) {
         if (server(second) == own || server(first) != own) {
           throw new WrongSetting(
-              "capi.postgres.url leads to a connection pooler that shares sessions between clients. Set pool_mode=session for this database (PgBouncer), or use the address of PostgreSQL itself.");
+              "capi.postgres.url points to a connection pooler that shares sessions"
+                  + " between clients. Set pool_mode=session for this database (PgBouncer), or"
+                  + " use the address of PostgreSQL itself.");
         }
       }
     }

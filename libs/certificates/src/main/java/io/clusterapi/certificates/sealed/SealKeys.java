@@ -31,7 +31,7 @@ public final class SealKeys {
     for (int i = 0; i < lines.length; i++) {
       if (!KEY.matcher(lines[i]).matches()) {
         throw SealException.wrongKey(
-            "key " + (i + 1) + " is not 32 bytes in base64; make one with openssl rand -base64 32");
+            "key " + (i + 1) + " is not 32 bytes in base64; generate one with openssl rand -base64 32");
       }
       byte[] key = Base64.getDecoder().decode(lines[i]);
       byId.put(id(key), key);
@@ -51,7 +51,8 @@ public final class SealKeys {
   byte[] get(String id) throws SealException {
     if (!byId.containsKey(id)) {
       throw SealException.wrongKey(
-          "none of the keys encrypted this file; add the key that was first when it was written");
+          "none of the keys encrypted this file; add the key that was listed first when"
+              + " the file was written");
     }
     return byId.get(id);
   }

@@ -101,7 +101,7 @@ public final class SealedFile {
   private static Matcher parse(byte[] line) throws SealException {
     Matcher header = HEADER.matcher(new String(line, UTF_8));
     if (!header.matches()) {
-      throw SealException.damaged("the file is no snapshot in the format " + FORMAT);
+      throw SealException.damaged("the file is not a snapshot in the format " + FORMAT);
     }
     return header;
   }
@@ -166,7 +166,7 @@ public final class SealedFile {
     }
 
     IOException explainFailure() {
-      return failure != null ? failure : SealException.damaged("the file is damaged or cut short");
+      return failure != null ? failure : SealException.damaged("the file is damaged or truncated");
     }
   }
 
