@@ -408,7 +408,7 @@ public final class Bootstrap {
       } catch (Failure notYet) {
         if (Instant.now().isAfter(end)) {
           throw new Failure(
-              notYet.getMessage(), "If the cluster no longer exists, remove " + shown(folder.root()));
+              notYet.getMessage(), "If the cluster was deleted, remove " + shown(folder.root()));
         }
         if (first) {
           out.accept("waiting for the new management plane at " + api.server());
