@@ -68,7 +68,7 @@ public final class ApiClient {
   /** Whether the API answers that it is ready; never throws. */
   public boolean ready() {
     try {
-      connection.call("ask whether the API is ready", client -> client.raw("/readyz", "GET", null));
+      connection.call("check whether the API is ready", client -> client.raw("/readyz", "GET", null));
       return true;
     } catch (Failure e) {
       return false;
@@ -221,7 +221,7 @@ public final class ApiClient {
             .orElseThrow(
                 () ->
                     new Failure(
-                        "could not apply " + target + ": it was deleted meanwhile.",
+                        "could not apply " + target + ": it was deleted in the meantime.",
                         "Run the command again."));
     if (before.at("/metadata/annotations").has(UsageMarks.USED_BY)) {
       // This cancels a deletion that still waits for the object's users.
@@ -415,14 +415,14 @@ public final class ApiClient {
       String served = otherVersion.get().apiVersion();
       throw new Failure(
           "%s is served as %s, not as %s.".formatted(kind, served, apiVersion),
-          "Write the object for " + served + ". Its fields may differ.");
+          "Rewrite the object for " + served + ". Its fields may differ.");
     }
     return type.orElseThrow(
         () ->
             new Failure(
                 "The management API at "
                     + server()
-                    + " does not know the kind "
+                    + " does not serve the kind "
                     + kind
                     + " of "
                     + apiVersion

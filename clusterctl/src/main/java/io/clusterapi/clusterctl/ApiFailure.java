@@ -56,7 +56,7 @@ public final class ApiFailure extends Failure {
       }
     }
     StringBuilder what = new StringBuilder("could not ").append(subject).append(": ");
-    what.append(message.isEmpty() ? "the management API answered " + code : message);
+    what.append(message.isEmpty() ? "the management API returned HTTP " + code : message);
     causes.forEach(cause -> what.append("\n  ").append(cause));
     return new ApiFailure(code, reason, what.toString(), next(code, reason, message));
   }
@@ -64,11 +64,11 @@ public final class ApiFailure extends Failure {
   private static String next(int code, String reason, String message) {
     return switch (code) {
       case 401 ->
-          "The credentials of the kubeconfig are not accepted: use another one with --kubeconfig.";
+          "The kubeconfig's credentials were rejected: use another kubeconfig with --kubeconfig.";
       // Other refusals, such as that of a protected Cluster, name their own remedy.
       case 403 ->
           message.isEmpty() || message.contains("User \"")
-              ? "This user may not do that: use a kubeconfig with more rights."
+              ? "This user lacks permission: use a kubeconfig with more permissions."
               : "";
       case 404 -> "";
       case 409 ->
@@ -80,7 +80,7 @@ public final class ApiFailure extends Failure {
       case 504 -> "A change may have been made: check the object before you repeat the command.";
       case 429, 502, 503 ->
           "The management API is busy or still starting: try again in a few seconds.";
-      default -> code >= 500 ? "Look into the log of the service that owns the kind." : "";
+      default -> code >= 500 ? "Check the log of the service that owns the kind." : "";
     };
   }
 }

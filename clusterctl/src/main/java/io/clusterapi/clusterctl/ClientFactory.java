@@ -88,7 +88,7 @@ final class ClientFactory extends JdkHttpClientFactory {
       throw new Failure(
           "The certificates of the kubeconfig %s cannot be used: %s."
               .formatted(kubeconfig.file(), e.getMessage()),
-          "Make a new kubeconfig, for the local stack with ./capi kubeconfig.");
+          "Create a new kubeconfig. For the local stack, run ./capi kubeconfig.");
     }
   }
 
@@ -122,7 +122,7 @@ final class ClientFactory extends JdkHttpClientFactory {
       parameters.setServerNames(List.of(new SNIHostName(name)));
     } catch (IllegalArgumentException e) {
       throw new Failure(
-          "tls-server-name of the kubeconfig is \"" + name + "\", which is no host name.",
+          "tls-server-name of the kubeconfig is \"" + name + "\", which is not a valid host name.",
           "Correct the file.");
     }
     return parameters;

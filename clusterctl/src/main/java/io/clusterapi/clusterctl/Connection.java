@@ -128,26 +128,29 @@ final class Connection {
         .filter(tls -> String.valueOf(tls.getMessage()).startsWith("Remote host "))
         .isPresent()) {
       return unreachable(
-          "it hung up during the TLS handshake, as a load balancer does that has no working server");
+          "it closed the connection during the TLS handshake, like a load balancer with no"
+              + " healthy backend");
     }
     if (refusal.isPresent()) {
       return new Failure(
-          "The management API at %s could not prove who it is, or does not accept our certificate: %s."
+          ("The management API at %s has an untrusted certificate, or rejects the client"
+                  + " certificate: %s.")
               .formatted(
                   kubeconfig.server(), PlainWords.of(refusal.get()).replace("TLS failed: ", "")),
-          "The kubeconfig %s may be of an earlier installation: use a current one with --kubeconfig."
+          ("The kubeconfig %s may belong to an earlier installation: use a current one with"
+                  + " --kubeconfig.")
               .formatted(kubeconfig.file()));
     }
     if (cause(failure, HttpTimeoutException.class).isPresent()
         || cause(failure, TimeoutException.class).isPresent()) {
-      return unreachable("no answer in time");
+      return unreachable("the request timed out");
     }
     if (cause(failure, ConnectException.class).isPresent()) {
-      return unreachable("nothing listens there");
+      return unreachable("nothing is listening at that address");
     }
     return cause(failure, IOException.class).isPresent()
             && cause(failure, JacksonException.class).isEmpty()
-        ? unreachable("the connection broke")
+        ? unreachable("the connection was lost")
         : noJson(action);
   }
 
@@ -159,14 +162,15 @@ final class Connection {
                 kubeconfig.server(),
                 kubeconfig.proxy().map(proxy -> " through the proxy " + proxy).orElse(""),
                 why),
-        "Start the local stack with ./capi up, or name another kubeconfig than %s with --kubeconfig."
+        ("Start the local stack with ./capi up, or specify a kubeconfig other than %s with"
+                + " --kubeconfig.")
             .formatted(kubeconfig.file()));
   }
 
   private static Failure noJson(String action) {
     return new Failure(
-        "could not " + action + ": the answer is no JSON object.",
-        "Something else than a management API may listen there: check the server of the kubeconfig.");
+        "could not " + action + ": the response is not a JSON object.",
+        "The server may not be a management API: check the server address in the kubeconfig.");
   }
 
   private static Failure interrupted() {

@@ -64,7 +64,7 @@ final class CredentialPlugin {
     try {
       return text.isEmpty() ? Instant.MAX : OffsetDateTime.parse(text).toInstant();
     } catch (DateTimeParseException e) {
-      throw failure("printed a status.expirationTimestamp that is no time", "Update the plugin.");
+      throw failure("printed a status.expirationTimestamp that is not a valid time", "Update the plugin.");
     }
   }
 
@@ -97,7 +97,7 @@ final class CredentialPlugin {
       }
       int code = process.onExit().join().exitValue();
       if (code != 0) {
-        throw failure("ended with exit code " + code, "Log in again, then repeat the command.");
+        throw failure("failed with exit code " + code, "Log in again, then repeat the command.");
       }
       return new String(output, StandardCharsets.UTF_8);
     } catch (IOException e) {

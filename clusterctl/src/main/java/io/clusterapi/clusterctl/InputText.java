@@ -32,8 +32,8 @@ public final class InputText {
     } catch (IOException e) {
       if (file.contains("://")) {
         throw new Failure(
-            "Cannot read %s: it is an address and not a file.".formatted(file),
-            "Download it and name the file with %s, or pipe it in with %s -."
+            "Cannot read %s: it is a URL, not a file.".formatted(file),
+            "Download it and specify the file with %s, or pipe it in with %s -."
                 .formatted(option, option));
       }
       throw new Failure(
@@ -44,10 +44,10 @@ public final class InputText {
 
   private static String why(Path file, IOException failure) {
     if (Files.isDirectory(file)) {
-      return "it is a folder";
+      return "it is a directory";
     }
     if (failure instanceof AccessDeniedException) {
-      return "you have no permission";
+      return "permission denied";
     }
     return Files.exists(file) ? failure.getMessage() : "there is no such file";
   }

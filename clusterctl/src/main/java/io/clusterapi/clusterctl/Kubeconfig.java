@@ -100,7 +100,7 @@ public record Kubeconfig(
       }
       throw new Failure(
           "KUBECONFIG names " + named + " but there is no such file.",
-          "Correct or unset KUBECONFIG, or name a file with --kubeconfig.");
+          "Correct or unset KUBECONFIG, or specify a file with --kubeconfig.");
     }
     Path own = Path.of(environment.getOrDefault("HOME", "."), ".kube", "config");
     if (Files.isRegularFile(own)) {
@@ -114,8 +114,8 @@ public record Kubeconfig(
       return List.of(INSTALLED);
     }
     throw new Failure(
-        "There is no kubeconfig that says where the management API is.",
-        "Start the local stack with ./capi up, or name a file with --kubeconfig.");
+        "No kubeconfig for the management API was found.",
+        "Start the local stack with ./capi up, or specify a file with --kubeconfig.");
   }
 
   /** Reads one file, as {@link #read(List, Optional)} several. */
@@ -146,7 +146,7 @@ public record Kubeconfig(
     if (wanted.isEmpty()) {
       throw new Failure(
           "The kubeconfig " + names(all) + " has no current-context.",
-          "Name one of its contexts with --kubeconfig-context.");
+          "Specify one of its contexts with --kubeconfig-context.");
     }
     Part entry = named(all, "contexts", "context", wanted);
     String clusterName = entry.value().path("cluster").asText("");
@@ -175,7 +175,7 @@ public record Kubeconfig(
               + " has the server \""
               + server
               + "\"; a URL such as https://127.0.0.1:16443 is needed.",
-          "Correct the file or name another one with --kubeconfig.");
+          "Correct the file or specify another one with --kubeconfig.");
     }
     String namespace = entry.value().path("namespace").asText("");
     return new Kubeconfig(
@@ -211,7 +211,7 @@ public record Kubeconfig(
                     new Failure(
                         "The proxy-url of %s is not of the form http://HOST:PORT."
                             .formatted(cluster.file()),
-                        "Use an HTTP proxy that needs no login, or a tunnel.")));
+                        "Use an HTTP proxy that needs no authentication, or a tunnel.")));
   }
 
   private static Optional<URI> url(String text) {
@@ -253,7 +253,7 @@ public record Kubeconfig(
       content =
           new YAMLMapper().readTree(Base64.getDecoder().decode(secret.at("/data/value").asText()));
     } catch (IOException | IllegalArgumentException e) {
-      throw new Failure("The Secret " + name + " holds no kubeconfig.", "");
+      throw new Failure("The Secret " + name + " contains no kubeconfig.", "");
     }
     for (String field :
         List.of("tokenFile", "client-key", "client-certificate", "certificate-authority")) {
@@ -280,8 +280,8 @@ public record Kubeconfig(
     String port = environment.getOrDefault("KUBERNETES_SERVICE_PORT", "443");
     if (host.isEmpty()) {
       throw new Failure(
-          "KUBERNETES_SERVICE_HOST is not set, so this is no Pod.",
-          "Name a file with --kubeconfig.");
+          "KUBERNETES_SERVICE_HOST is not set, so clusterctl is not running in a Pod.",
+          "Specify a file with --kubeconfig.");
     }
     Path token = folder.resolve("token");
     return new Kubeconfig(
@@ -308,7 +308,7 @@ public record Kubeconfig(
       String why = Files.isRegularFile(file) ? "it is not YAML" : "there is no such file";
       throw new Failure(
           "The kubeconfig " + file + " cannot be read: " + why + ".",
-          "Name another file with --kubeconfig.");
+          "Specify another file with --kubeconfig.");
     }
   }
 
@@ -322,7 +322,7 @@ public record Kubeconfig(
     }
     throw new Failure(
         "The kubeconfig " + names(all) + " has no entry \"" + name + "\" in its " + list + ".",
-        "Correct the file, or name another context with --kubeconfig-context.");
+        "Correct the file, or specify another context with --kubeconfig-context.");
   }
 
   private static String names(List<Part> all) {
@@ -354,7 +354,7 @@ public record Kubeconfig(
       } catch (IllegalArgumentException e) {
         throw new Failure(
             field + "-data of the kubeconfig " + part.file() + " is not base64.",
-            "Correct the file or make a new one.");
+            "Correct the file or create a new one.");
       }
     }
     return node.hasNonNull(field)
@@ -370,7 +370,7 @@ public record Kubeconfig(
     } catch (IOException e) {
       throw new Failure(
           "The kubeconfig " + kubeconfig + " refers to " + file + ", which cannot be read.",
-          "Restore the file or make a new kubeconfig.");
+          "Restore the file or create a new kubeconfig.");
     }
   }
 }

@@ -112,7 +112,7 @@ public final class Watch implements AutoCloseable {
         return "";
       }
       if (response.code() != 200) {
-        throw new IOException("the watch was answered with " + response.code());
+        throw new IOException("the watch request returned HTTP " + response.code());
       }
       for (String line = lines.readLine(); line != null && !isClosed(); line = lines.readLine()) {
         JsonNode event = Connection.parse(line);

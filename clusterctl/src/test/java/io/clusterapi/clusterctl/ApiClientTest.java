@@ -182,7 +182,7 @@ class ApiClientTest {
         .hasMessage(
             "The management API at "
                 + server.url()
-                + " does not know the kind Gadget of example.com/v1.");
+                + " does not serve the kind Gadget of example.com/v1.");
   }
 
   @Test
@@ -298,7 +298,7 @@ class ApiClientTest {
     server.next = new FakeApi.Answer(502, "<html>Bad gateway</html>");
 
     assertThatThrownBy(() -> api.create(cluster("paused: true")))
-        .hasMessage("could not create Cluster demo: the management API answered 502");
+        .hasMessage("could not create Cluster demo: the management API returned HTTP 502");
     assertThat(server.requests).filteredOn(request -> request.startsWith("POST")).hasSize(1);
   }
 
@@ -342,7 +342,7 @@ class ApiClientTest {
                 assertThat(failure.text())
                     .isEqualTo(
                         "could not read the kinds of cluster.x-k8s.io/v1beta2: Unauthorized\n"
-                            + "The credentials of the kubeconfig are not accepted: use another one"
+                            + "The kubeconfig's credentials were rejected: use another kubeconfig"
                             + " with --kubeconfig."));
   }
 
@@ -362,7 +362,10 @@ class ApiClientTest {
             failure ->
                 assertThat(failure.text())
                     .isEqualTo(
-                        "The management API at http://127.0.0.1:%d cannot be reached: nothing listens there.\nStart the local stack with ./capi up, or name another kubeconfig than %s with --kubeconfig."
+                        ("The management API at http://127.0.0.1:%d cannot be reached: nothing"
+                                + " is listening at that address.\nStart the local stack with"
+                                + " ./capi up, or specify a kubeconfig other than %s with"
+                                + " --kubeconfig.")
                             .formatted(free, file)));
   }
 

@@ -47,7 +47,7 @@ class TlsTest {
       "certificate-authority-data: " + base64(AUTHORITY.certificatePem());
   private static final String USER = user(ADMIN.key());
   private static final String UNTRUSTED =
-      "could not prove who it is, or does not accept our certificate";
+      "has an untrusted certificate, or rejects the client certificate";
 
   @TempDir Path folder;
 
@@ -139,7 +139,7 @@ class TlsTest {
       new Thread(() -> hangUp(balancer)).start();
 
       assertThatThrownBy(() -> client(TRUST, USER).serverVersion())
-          .hasMessageContaining("cannot be reached: it hung up during the TLS handshake");
+          .hasMessageContaining("cannot be reached: it closed the connection during the TLS handshake");
     }
   }
 

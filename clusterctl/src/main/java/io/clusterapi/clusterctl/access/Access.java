@@ -132,7 +132,7 @@ public record Access(JsonNode grant, String key) {
     try {
       return YAML.writeValueAsString(config);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a tree is always written", e);
+      throw new IllegalStateException("cannot serialize a JSON tree", e);
     }
   }
 

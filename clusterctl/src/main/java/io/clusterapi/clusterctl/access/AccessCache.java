@@ -33,7 +33,7 @@ public record AccessCache(Path file) {
           home.resolve(".kube/cache/clusterctl")
               .resolve(HexFormat.of().formatHex(digest) + ".json"));
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java runtime has SHA-256", e);
+      throw new IllegalStateException("this Java runtime does not support SHA-256", e);
     }
   }
 

@@ -44,7 +44,7 @@ public record AccessRequest(String namespace, String cluster, String role, Durat
   }
 
   private ObjectNode awaitGrant(ApiClient api, String name) {
-    AtomicReference<String> last = new AtomicReference<>("nobody has answered");
+    AtomicReference<String> last = new AtomicReference<>("no controller has responded");
     CompletableFuture<ObjectNode> decided = new CompletableFuture<>();
     Watch watch =
         api.watch(
@@ -68,7 +68,7 @@ public record AccessRequest(String namespace, String cluster, String role, Durat
           decided.completeOnTimeout(null, PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
       if (grant == null || !OperationObjects.progress(grant).isReady()) {
         throw new Failure(
-            "You got no credential for the cluster %s/%s. %s"
+            "No credential was issued for the cluster %s/%s. %s"
                 .formatted(namespace, cluster, last.get()),
             "");
       }
@@ -82,7 +82,7 @@ public record AccessRequest(String namespace, String cluster, String role, Durat
       generator.initialize(new ECGenParameterSpec("secp256r1"));
       return generator.generateKeyPair();
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java runtime has P-256", e);
+      throw new IllegalStateException("this Java runtime does not support P-256", e);
     }
   }
 }

@@ -25,7 +25,7 @@ public record ProgramAccount(ApiClient api, String namespace, String name) {
     Optional<String> wrong = Names.dnsSubdomain(name);
     if (wrong.isPresent()) {
       throw new Failure(
-          "The account's name %s is not valid: %s.".formatted(name, wrong.get()),
+          "The ServiceAccount name %s is not valid: %s.".formatted(name, wrong.get()),
           "Choose another name.");
     }
   }
@@ -56,9 +56,10 @@ public record ProgramAccount(ApiClient api, String namespace, String name) {
     boolean exists = find(AccessKinds.ACCOUNT, name).isPresent();
     if ((exists || !api.create(binding)) && !isStored(binding)) {
       throw new Failure(
-          "The name %s is in use in the namespace %s, but not for an account with the role %s."
+          "The name %s is in use in the namespace %s, but not by a ServiceAccount with the role %s."
               .formatted(name, namespace, role),
-          "Choose another name, or leave out --role for a token with the account's present rights.");
+          "Choose another name, or omit --role to get a token with the ServiceAccount's current"
+              + " permissions.");
     }
     if (!exists) {
       api.create(newObject(AccessKinds.ACCOUNT));
@@ -107,7 +108,7 @@ public record ProgramAccount(ApiClient api, String namespace, String name) {
           case FLUX -> newSecret(config.objectNode().put("value", toYaml(config)));
           case ARGOCD -> toArgoCdSecret(config.at("/clusters/0/cluster"), status.path("token"));
         };
-    return "# The token ends at "
+    return "# The token expires at "
         + status.path("expirationTimestamp").asText()
         + ".\n"
         + toYaml(printed);

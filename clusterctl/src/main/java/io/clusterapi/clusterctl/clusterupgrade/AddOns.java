@@ -61,7 +61,7 @@ final class AddOns {
             proxy.at("/status/desiredNumberScheduled").asInt(),
             "updatedNumberScheduled",
             "numberAvailable")
-        : Optional.of(PROXY + " has its old image");
+        : Optional.of(PROXY + " still has its old image");
   }
 
   private static Optional<String> pendingPods(

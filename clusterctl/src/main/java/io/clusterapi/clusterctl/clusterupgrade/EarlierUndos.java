@@ -53,7 +53,8 @@ public record EarlierUndos(UpgradeFacts facts, List<ObjectNode> restores) {
             && OperationObjects.takenAt(plan.snapshot()).isBefore(Instant.parse(restoredTo));
     if (behindAnUndo || behindARestore) {
       throw new Failure(
-          "Cluster %s would go back to %s, further than an earlier undo or restore. Nothing has changed."
+          ("Cluster %s would be rolled back to %s, further back than an earlier undo or restore."
+                  + " Nothing has changed.")
               .formatted(MachineGroup.nameOf(facts.objects().cluster()), plan.version()),
           "If you want that, add --snapshot " + MachineGroup.nameOf(plan.snapshot()));
     }

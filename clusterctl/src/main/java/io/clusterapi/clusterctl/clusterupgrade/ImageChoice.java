@@ -25,8 +25,8 @@ record ImageChoice(UpgradeFacts facts, UpgradeRequest request) {
           .filter(group -> !key.contains(":") || key.startsWith(group.name() + ":"))
           .allMatch(group -> pinned(group).isEmpty())) {
         throw new Failure(
-            "--image %s fits no machine template that names an image.".formatted(key),
-            "Check the group's name, or leave the option out.");
+            "--image %s matches no machine template that specifies an image.".formatted(key),
+            "Check the group's name, or omit the option.");
       }
     }
     for (MachineGroup group : facts.groups()) {
@@ -60,9 +60,9 @@ record ImageChoice(UpgradeFacts facts, UpgradeRequest request) {
         .orElseThrow(
             () ->
                 new Failure(
-                    "The template of %s names an image:\n  %s: %s"
+                    "The template of %s specifies an image:\n  %s: %s"
                         .formatted(group.id(), image.field(group), image.value()),
-                    "Name the one for %s with --image %s=IMAGE.".formatted(version, version)));
+                    "Specify the image for %s with --image %s=IMAGE.".formatted(version, version)));
   }
 
   private Optional<String> given(MachineGroup group, String version) {
@@ -88,7 +88,7 @@ record ImageChoice(UpgradeFacts facts, UpgradeRequest request) {
           && !pinned(other).equals(pinned(group))) {
         throw new Failure(
             "%s and %s have different images.".formatted(group.name(), other.name()),
-            "Name one for each: --image %s:%s=IMAGE".formatted(other.name(), version));
+            "Specify an image for each: --image %s:%s=IMAGE".formatted(other.name(), version));
       }
     }
     return Optional.of(request.images().get(version));

@@ -85,7 +85,7 @@ public record PreflightClient(ApiClient api, ObjectNode cluster) {
           && news.tryAcquire(deadline - System.nanoTime(), TimeUnit.NANOSECONDS));
     }
     throw new Failure(
-        "The pre-flight has no result after %s.".formatted(Ages.of(patience)),
+        "The pre-flight checks have not finished after %s.".formatted(Ages.of(patience)),
         "Run the command again.");
   }
 }

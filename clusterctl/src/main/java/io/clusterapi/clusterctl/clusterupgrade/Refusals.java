@@ -39,7 +39,7 @@ final class Refusals {
     if (controlPlane.mayBeAhead() && !running.isEmpty() && UpgradeRequest.isNewer(running, to)) {
       throw new Failure(
           "%s runs %s, which is newer than %s.".formatted(controlPlane.id(), running, to),
-          "The cloud never goes back. Choose %s or newer with --to.".formatted(running));
+          "A managed control plane cannot be downgraded. Choose %s or newer with --to.".formatted(running));
     }
     requireForward(id, facts.declared(), to);
     for (MachineGroup group : facts.groups()) {
@@ -50,13 +50,13 @@ final class Refusals {
           && facts.templates().get(group.id()).at("/spec/refreshPreferences/disable").asBoolean()) {
         throw new Failure(
             group.id() + " has spec.refreshPreferences.disable in its infrastructure pool.",
-            "It would replace no Machine. Remove the field.");
+            "The upgrade would not replace any Machines. Remove the field.");
       }
       if (!group.version().equals(to)
           && group.object().at("/spec/rollout/strategy/type").asText().equals("OnDelete")) {
         throw new Failure(
             group.id() + " has spec.rollout.strategy.type OnDelete.",
-            "It would replace no Machine. Set the type to RollingUpdate.");
+            "The upgrade would not replace any Machines. Set the type to RollingUpdate.");
       }
     }
     // A class may drop the flag by a patch for the new version.
@@ -77,7 +77,7 @@ final class Refusals {
     if (!cluster.at("/spec/controlPlaneRef/kind").asText().equals("KubeadmControlPlane")
         || facts.objects().controlPlane().isEmpty()) {
       throw new Failure(
-          id + " has no KubeadmControlPlane.", "Only its etcd can go back to a snapshot.");
+          id + " has no KubeadmControlPlane.", "Only the etcd of a KubeadmControlPlane can be restored from a snapshot.");
     }
     facts.groups().forEach(group -> requireActive(group.id(), group.object()));
   }
@@ -97,14 +97,15 @@ final class Refusals {
   private static void requireForward(String id, String from, String to) {
     if (UpgradeRequest.isNewer(from, to)) {
       throw new Failure(
-          "%s has %s, which is newer than %s.".formatted(id, from, to),
-          "Kubernetes supports no downgrade. Choose %s or newer with --to.\nTo go back with a snapshot, see clusterctl upgrade undo."
+          "%s has version %s, which is newer than %s.".formatted(id, from, to),
+          ("Kubernetes does not support downgrades. Choose %s or newer with --to.\nTo roll back"
+                  + " to a snapshot, see clusterctl upgrade undo.")
               .formatted(from));
     }
     if (UpgradeRequest.parse(from).getMajor() != UpgradeRequest.parse(to).getMajor()) {
       throw new Failure(
-          "%s has %s, and %s is another major version.".formatted(id, from, to),
-          "Kubernetes has no such upgrade. Check --to.");
+          "%s has version %s, and %s is a different major version.".formatted(id, from, to),
+          "Kubernetes does not support such an upgrade. Check --to.");
     }
   }
 
@@ -138,7 +139,7 @@ final class Refusals {
       throw new Failure(
           "Machine %s runs %s, and no MachineDeployment upgrades it."
               .formatted(MachineGroup.nameOf(machine), version),
-          "A kubelet may be %d minor versions behind %s at most. Replace it first."
+          "A kubelet may be at most %d minor versions behind %s. Replace the Machine first."
               .formatted(SKEW, to));
     }
   }

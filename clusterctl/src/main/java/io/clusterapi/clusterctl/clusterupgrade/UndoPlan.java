@@ -69,7 +69,7 @@ public final class UndoPlan {
         .orElseThrow(
             () ->
                 new Failure(
-                    "Cluster %s has no such verified snapshot of a version before %s."
+                    "Cluster %s has no matching verified snapshot of a version before %s."
                         .formatted(name, newest),
                     "See: clusterctl snapshot list %s -n %s"
                         .formatted(name, cluster.at("/metadata/namespace").asText())));
@@ -124,7 +124,7 @@ public final class UndoPlan {
               .formatted(
                   group.id(),
                   group.isControlPlane()
-                      ? "delete all Machines, and boot the snapshot on " + version()
+                      ? "delete all Machines, and restore the snapshot on " + version()
                       : "replace the Machines that are newer than " + version()));
       rollout.image().ifPresent(image -> lines.add("    image " + image.value()));
     }

@@ -34,7 +34,7 @@ public final class UpgradePlan {
           String other = variables.put(old, image.get().value());
           if (other != null && !other.equals(image.get().value())) {
             throw new Failure(
-                "Groups of the topology share the image %s.".formatted(old),
+                "Several machine groups in spec.topology share the image %s.".formatted(old),
                 "Give them the same --image for %s.".formatted(version));
           }
         }
@@ -119,7 +119,7 @@ public final class UpgradePlan {
         lines.add("    %s: %s".formatted(group.id(), work(group, stage.version())));
         rollout.image().ifPresent(image -> lines.add("      image " + image.value()));
         if (group.isManagedControlPlane()) {
-          lines.add("    Add-ons: stay as the control plane declares them");
+          lines.add("    Add-ons: remain as declared in the control plane's spec");
         } else if (group.isControlPlane()) {
           lines.add("    Add-ons: " + AddOns.names(group.object()));
         }
@@ -180,8 +180,8 @@ public final class UpgradePlan {
           || parsed.getMinor() >= to.getMinor()
           || byMinor.put(parsed.getMinor(), version) != null) {
         throw new Failure(
-            "--via %s is not on the way to %s.".formatted(version, request.to()),
-            "Name at most one version of each earlier minor version.");
+            "--via %s is not a valid intermediate version for an upgrade to %s.".formatted(version, request.to()),
+            "Specify at most one patch release for each earlier minor version.");
       }
     }
     return byMinor;
@@ -208,9 +208,9 @@ public final class UpgradePlan {
     String first = "v%d.%d.0".formatted(UpgradeRequest.parse(request.to()).getMajor(), minor);
     if (facts.groups().get(0).mayBeAhead()
         && !RolloutState.hasPassed(facts.groups().get(0), first)) {
-      notes.add("The cloud must offer %s. --via chooses a later patch release.".formatted(first));
+      notes.add("The cloud must offer %s. Use --via to choose a later patch release.".formatted(first));
     } else if (!facts.groups().get(0).isManagedControlPlane()) {
-      notes.add("%s needs a machine image. --via chooses a later patch release.".formatted(first));
+      notes.add("%s needs a machine image. Use --via to choose a later patch release.".formatted(first));
     }
     return first;
   }
@@ -243,7 +243,7 @@ public final class UpgradePlan {
               : "%s has %d of %d Machines ready."
                   .formatted(
                       controlPlane.id(), controlPlane.ready().size(), controlPlane.replicas()),
-          (controlPlane.isManagedControlPlane() ? "" : "An upgrade needs all. ")
+          (controlPlane.isManagedControlPlane() ? "" : "An upgrade requires all of them. ")
               + "See why: clusterctl describe cluster "
               + MachineGroup.nameOf(facts.objects().cluster())
               + " -n "

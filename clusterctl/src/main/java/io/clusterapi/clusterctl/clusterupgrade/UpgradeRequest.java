@@ -19,7 +19,7 @@ public record UpgradeRequest(String to, List<String> via, Map<String, String> im
     images.forEach(
         (key, image) -> {
           if (image.isBlank()) {
-            throw new Failure("--image " + key + "= names no image.", "Write VERSION=IMAGE.");
+            throw new Failure("--image " + key + "= specifies no image.", "Write VERSION=IMAGE.");
           }
           int version = key.indexOf(':') + 1;
           byVersion.put(
@@ -35,8 +35,8 @@ public record UpgradeRequest(String to, List<String> via, Map<String, String> im
     String bare = text.replaceFirst("^v", "");
     if (!bare.matches("\\d\\S*") || Semver.parse(bare) == null) {
       throw new Failure(
-          "%s has \"%s\", which is no Kubernetes version.".formatted(option, text),
-          "Write all three numbers, such as v1.35.3.");
+          "%s has \"%s\", which is not a valid Kubernetes version.".formatted(option, text),
+          "Specify the major, minor and patch version, such as v1.35.3.");
     }
     return "v" + bare;
   }

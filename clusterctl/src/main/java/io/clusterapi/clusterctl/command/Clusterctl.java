@@ -196,7 +196,7 @@ public final class Clusterctl implements Runnable {
             "error: "
                 + PlainWords.known(failure)
                     .map(cause -> "clusterctl failed: " + cause + ".")
-                    .orElse("clusterctl itself failed. This is a fault of the product."));
+                    .orElse("clusterctl failed unexpectedly. This is a bug."));
     if (terminal.environment().getOrDefault(DEBUG, "").isEmpty()) {
       terminal.err().println("Run it again with " + DEBUG + "=1 and report what it prints.");
     } else {

@@ -67,14 +67,15 @@ final class Delete implements Runnable {
     ProviderOptions.Named named = providers.check();
     if (all != named.none()) {
       throw Text.failure(
-          all ? "--all cannot go with the names of providers." : "No option says what to delete.",
-          "Give either --all or --infrastructure NAME.");
+          all ? "--all cannot be combined with provider names." : "No option specifies what to delete.",
+          "Specify either --all or --infrastructure NAME.");
     }
     if (all) {
       new Remover(host.connect(terminal), orphan).removeAll(Version.read(), data, namespace);
     } else if (named.core() || named.kubeadm()) {
       throw Text.failure(
-          "--core, --bootstrap and --control-plane name services that all others need.",
+          "--core, --bootstrap and --control-plane refer to services that all other"
+              + " services depend on.",
           "Delete them together with --all.");
     } else {
       removeProviders(named);
@@ -98,14 +99,14 @@ final class Delete implements Runnable {
         throw Text.failure(
             "%s names %s, which clusterctl has not installed."
                 .formatted(request.option(), request.name()),
-            "The ConfigMaps capi-foreign-* in capi-system name the foreign providers.");
+            "The ConfigMaps capi-foreign-* in capi-system list the installed foreign providers.");
       }
     }
     if (!own.isEmpty() && (data || namespace)) {
       throw Text.failure(
           "%s needs --all: the providers share one namespace and one database."
               .formatted(data ? "--include-crd" : "--include-namespace"),
-          "Leave it out to delete the provider alone.");
+          "Omit the option to delete only the provider.");
     }
     remover.removeProviders(Version.read(), own, foreign, data, namespace);
   }

@@ -143,7 +143,7 @@ final class Qualify implements Callable<Integer> {
         cleanup == null ? "qualify-" + UUID.randomUUID().toString().substring(0, 8) : cleanup;
     if (!CheckRequest.isSearchable(name)) {
       throw new Failure(
-          "--cleanup is \"" + name + "\", which is not the cluster of a qualification.",
+          "--cleanup is \"" + name + "\", which is not a cluster that clusterctl qualify created.",
           "Use the name from its report, such as qualify-1a2b3c4d.");
     }
     ApiClient api = management.connect(terminal);
@@ -214,7 +214,8 @@ final class Qualify implements Callable<Integer> {
       throw new Failure(
           "--upgrade-to is \"%s\", but the cluster starts at %s."
               .formatted(upgradeTo, manifest.version()),
-          "Name a newer version with all three numbers, or an older one with --kubernetes-version.");
+          "Specify a newer version as vMAJOR.MINOR.PATCH, or start at an older one with"
+              + " --kubernetes-version.");
     }
     return upgradeImage == null
         ? List.of("--to", upgradeTo)

@@ -71,7 +71,7 @@ public record Components(
           objects);
     } catch (MissingVariables e) {
       throw new Failure(
-          "%s needs variables without a value:\n%s."
+          "%s needs variables that are not set:\n%s."
               .formatted(request.label(), String.join(", ", e.names())),
           "Set them in the environment or in clusterctl.yaml.");
     } catch (TemplateError | ManifestInvalid e) {

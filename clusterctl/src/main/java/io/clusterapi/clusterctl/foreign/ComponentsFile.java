@@ -43,7 +43,7 @@ record ComponentsFile(String version, String text) {
             .orElseThrow(
                 () ->
                     new Failure(
-                        "%s names \"%s\", which is no known provider."
+                        "%s names \"%s\", which is not a known provider."
                             .formatted(request.option(), request.name()),
                         "clusterctl config repositories lists the providers. For another one, write\n%s %s=FILE, or add it to clusterctl.yaml."
                             .formatted(request.option(), request.name())));

@@ -18,7 +18,7 @@ public record ProviderRequest(ProviderType type, String name, String version, St
     Matcher parts = FORM.matcher(text);
     if (!parts.matches()) {
       throw new Failure(
-          "--%s is \"%s\", which names no provider.".formatted(type.word(), text),
+          "--%s is \"%s\", which is not a valid provider name.".formatted(type.word(), text),
           "Write NAME, NAME:VERSION or NAME=FILE, with a name in lower case.");
     }
     return new ProviderRequest(

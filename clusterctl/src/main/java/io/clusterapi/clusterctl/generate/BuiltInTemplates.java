@@ -46,17 +46,17 @@ public final class BuiltInTemplates {
       throw new Failure(
           "There is no built-in template for the provider \""
               + provider
-              + "\"; there are: "
+              + "\"; available providers: "
               + String.join(", ", ProviderCatalog.names())
               + ".",
-          "Name one of these with --infrastructure, or a template file with --from FILE.");
+          "Specify one of these with --infrastructure, or a template file with --from FILE.");
     }
     if (!flavors.contains(flavor)) {
       throw new Failure(
           "The provider " + provider + " has no template flavor \"" + flavor + "\".",
           flavors.stream()
               .map(known -> known.isEmpty() ? "Omit --flavor, " : "use --flavor " + known + ", ")
-              .collect(Collectors.joining("", "", "or name a template with --from FILE.")));
+              .collect(Collectors.joining("", "", "or specify a template with --from FILE.")));
     }
     String file = "cluster-template" + (flavor.isEmpty() ? "" : "-" + flavor) + ".yaml";
     return readFile(provider + "/" + file);

@@ -55,14 +55,14 @@ public final class ClusterManifest {
         objects.add(object.tree());
       }
       if (objects.isEmpty()) {
-        throw new Failure("There is no object in the template.", "Is it the right file?");
+        throw new Failure("There is no object in the template.", "Check that it is the right file.");
       }
       return objects;
     } catch (TemplateError e) {
-      throw new Failure("The template cannot be filled in: " + e.getMessage() + ".", "");
+      throw new Failure("The template cannot be rendered: " + e.getMessage() + ".", "");
     } catch (ManifestInvalid e) {
       throw new Failure(
-          "The template filled in is no manifest: " + e.getMessage() + ".",
+          "The rendered template is not a valid manifest: " + e.getMessage() + ".",
           "Check the values of its variables; --list-variables shows them.");
     }
   }

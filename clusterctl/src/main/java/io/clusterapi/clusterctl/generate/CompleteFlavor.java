@@ -53,11 +53,13 @@ public final class CompleteFlavor {
   public static List<String> listNeeds(String template, Function<String, Optional<String>> values) {
     List<String> needs = new ArrayList<>();
     if (choosePlugin(values).equals(NONE)) {
-      needs.add("No Node becomes Ready until you install a network plug-in.");
+      needs.add("No Node becomes Ready until you install a CNI plugin.");
     }
     List<String> repositories = findRepositories(template).toList();
     if (!repositories.isEmpty()) {
-      needs.add("A plane on Kubernetes must allow the charts; see docs/guide/network.md:");
+      needs.add(
+          "A management plane on Kubernetes must allow the chart repositories; see"
+              + " docs/guide/network.md:");
       needs.add("capi.addons.allowed-repositories=" + String.join(",", repositories));
     }
     return needs;
@@ -73,7 +75,7 @@ public final class CompleteFlavor {
     String plugin = values.apply(VARIABLE).filter(name -> !name.isEmpty()).orElse(PLUGINS.get(0));
     if (!plugin.equals(NONE) && !PLUGINS.contains(plugin)) {
       throw new Failure(
-          "%s is \"%s\", which is no built-in plug-in.".formatted(VARIABLE, plugin),
+          "%s is \"%s\", which is not a built-in CNI plugin.".formatted(VARIABLE, plugin),
           "Choose %s, or %s to install your own.".formatted(String.join(", ", PLUGINS), NONE));
     }
     return plugin;

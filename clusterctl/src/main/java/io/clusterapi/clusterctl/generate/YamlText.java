@@ -39,7 +39,7 @@ public final class YamlText {
     try {
       return JSON.treeToValue(tree, Object.class);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a tree is always maps, lists and scalars", e);
+      throw new IllegalStateException("cannot serialize an object as YAML", e);
     }
   }
 

@@ -20,7 +20,7 @@ public final class Timeline {
     List<String> lines = new ArrayList<>();
     JsonNode cluster = timeline.path("cluster");
     lines.add(
-        "Cluster %s/%s, %s. The history is kept from %s, for at most %s."
+        "Cluster %s/%s, %s. The history goes back to %s, and is kept for at most %s."
             .formatted(
                 timeline.at("/metadata/namespace").asText(),
                 timeline.at("/metadata/name").asText(),

@@ -79,8 +79,9 @@ public record Choices(
     for (String provider : providers) {
       if (ProviderCatalog.named(provider).filter(left::displaces).isPresent()) {
         throw Text.failure(
-            "The provider %s cannot run while the host serves %s.".formatted(provider, left),
-            "Do without one of the two. clusterctl delete --infrastructure %s removes an installed provider."
+            "The provider %s cannot run while the host cluster serves %s.".formatted(provider, left),
+            ("Remove either the provider or that API version from the options. clusterctl delete"
+                    + " --infrastructure %s removes an installed provider.")
                 .formatted(provider));
       }
     }
@@ -165,9 +166,10 @@ public record Choices(
             "postgres", postgres, "cloudnativepg", POSTGRES, "postgresql://USER@HOST/DATABASE"));
     if (kafka.equals(EVALUATION) != postgres.equals(EVALUATION)) {
       throw Text.failure(
-          "--kafka is %s and --postgres is %s, but the evaluation servers come as a pair."
+          ("--kafka is %s and --postgres is %s, but the evaluation Kafka and PostgreSQL can only"
+                  + " be used together.")
               .formatted(kafka, postgres),
-          "Give both options, or neither.");
+          "Specify both options, or neither.");
     }
     components.addAll(servers);
     if (monitoring) {
@@ -188,7 +190,7 @@ public record Choices(
       return server + "-external";
     }
     throw Text.failure(
-        "--%s is \"%s\", which names no server."
+        "--%s is \"%s\", which is not a valid server."
             .formatted(server, TextRedaction.redactAddress(chosen)),
         "Use evaluation, %s or %s. The password goes into the variable %s."
             .formatted(operator, form, passwordVariable(server)));

@@ -60,8 +60,8 @@ public record Credentials(
       if (host.get(id).isEmpty()) {
         if (!authorities.containsKey(server)) {
           throw Text.failure(
-              "%s needs the authority of the server's certificate.".formatted(id),
-              "Name its PEM file with --%s-ca.".formatted(server));
+              "%s needs the CA certificate of the server.".formatted(id),
+              "Specify its PEM file with --%s-ca.".formatted(server));
         }
         secrets.add(
             secret(
@@ -87,7 +87,7 @@ public record Credentials(
     if (expiry.isPresent()) {
       throw Text.failure(
           expiry.get() + " is set: these credentials expire, and the provider would stop working.",
-          "Use an access key that lasts, or give the service account provider-%s a role."
+          "Use a long-lived access key, or give the ServiceAccount provider-%s an IAM role."
               .formatted(provider));
     }
     Map<String, String> data = new TreeMap<>();

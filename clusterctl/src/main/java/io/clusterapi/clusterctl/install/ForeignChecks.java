@@ -57,7 +57,7 @@ final class ForeignChecks {
       throw Text.failure(
           "The components of %s have %d Namespaces."
               .formatted(provider.title(), provider.ofKind("Namespace").size()),
-          "A components file has exactly one. Name the file of the provider's release.");
+          "A components file must have exactly one. Specify the file from the provider's release.");
     }
     for (ObjectNode object : provider.objects()) {
       if (release.ids().stream().anyMatch(ObjectId.of(object)::sameObject)) {
@@ -91,7 +91,7 @@ final class ForeignChecks {
           .ifPresent(
               kind -> {
                 throw Text.failure(
-                    "%s defines %s, a kind of our %s."
+                    "%s defines %s, a kind of the built-in %s."
                         .formatted(provider.title(), kind, kind.owner().service()),
                     "Use that service instead of this provider.");
               });
@@ -109,11 +109,11 @@ final class ForeignChecks {
       throw Text.failure(collision, "Use the built-in add-ons, or add --helm-addons=false.");
     }
     if (!kept.isEmpty()) {
-      throw Text.failure(collision, "The gateway cannot do without " + kept.get(0) + ".");
+      throw Text.failure(collision, "The gateway must serve " + kept.get(0) + ".");
     }
     throw Text.failure(
         collision,
-        "Nothing was changed. To let the host serve it, add\n  --leave-to-host %s\n%s"
+        "Nothing was changed. To let the host cluster serve it, add\n  --leave-to-host %s\n%s"
             .formatted(String.join(",", versions), describeLoss(left)));
   }
 
@@ -147,13 +147,15 @@ final class ForeignChecks {
     List<String> sentences = new ArrayList<>();
     if (!displaced.isEmpty()) {
       sentences.add(
-          "Our providers %s then cannot run here.".formatted(String.join(", ", displaced)));
+          "The built-in providers %s then cannot run here.".formatted(String.join(", ", displaced)));
     }
     if (!hidden.isEmpty()) {
-      sentences.add("Only the gateway's own address then serves %s.".formatted(Text.some(hidden)));
+      sentences.add("Only the gateway's own address then serves %s, not the host cluster.".formatted(Text.some(hidden)));
     }
     if (affected.size() > hidden.size()) {
-      sentences.add("Manifests for our other kinds of that group then need another version.");
+      sentences.add(
+          "Manifests for the other built-in kinds of that group must then use another"
+              + " API version.");
     }
     return String.join(" ", sentences);
   }

@@ -245,8 +245,8 @@ final class ForeignProviders {
         "Deleted %s.%s%s"
             .formatted(
                 provider.label(),
-                definitions ? "" : " Its CRDs stay, with their objects.",
-                namespace ? "" : " Its namespace stays."));
+                definitions ? "" : " Its CRDs and their objects are kept.",
+                namespace ? "" : " Its namespace is kept."));
   }
 
   /** Providers of one project may share objects, such as their namespace. */

@@ -54,7 +54,7 @@ record GatewayHandover(Host host, Release next) {
   }
 
   private void reconnectTo(JsonNode hash) {
-    host.say("   the host connects to the new gateway");
+    host.say("   the host cluster connects to the new gateway");
     ObjectNode narrowed = copy(SERVICE);
     narrowed.withObject("/spec/selector").set(HASH, hash);
     host.api().applyOnServer(narrowed);
@@ -111,7 +111,7 @@ record GatewayHandover(Host host, Release next) {
       Thread.sleep(PAUSE.toMillis());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw Text.failure("Interrupted while waiting.", "Run the command again to go on.");
+      throw Text.failure("Interrupted while waiting.", "Run the command again to resume.");
     }
   }
 }

@@ -36,7 +36,7 @@ public record Host(ApiClient api, Clock clock, Duration patience, Consumer<Strin
     private static final long serialVersionUID = 1L;
 
     Hopeless(String what) {
-      super(what, "Remove the cause, then run the command again.");
+      super(what, "Fix the cause, then run the command again.");
     }
   }
 
@@ -71,7 +71,7 @@ public record Host(ApiClient api, Clock clock, Duration patience, Consumer<Strin
 
   /** Reads an object during a wait, which cannot end without it. */
   ObjectNode require(ObjectId id) {
-    return get(id).orElseThrow(() -> new Hopeless(id + " was deleted meanwhile."));
+    return get(id).orElseThrow(() -> new Hopeless(id + " was deleted in the meantime."));
   }
 
   /** No objects when the cluster lacks the kind. */
@@ -178,12 +178,12 @@ public record Host(ApiClient api, Clock clock, Duration patience, Consumer<Strin
           throw Text.failure(
               "Still waiting after %d s:\n  %s"
                   .formatted(patience.toSeconds(), String.join("\n  ", missing)),
-              "Remove the cause, then run the command again.");
+              "Fix the cause, then run the command again.");
         }
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw Text.failure("Interrupted while waiting.", "Run the command again to go on.");
+      throw Text.failure("Interrupted while waiting.", "Run the command again to resume.");
     } finally {
       watches.forEach(Watch::close);
     }

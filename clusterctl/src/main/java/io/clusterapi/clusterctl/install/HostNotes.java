@@ -11,13 +11,13 @@ final class HostNotes {
       Note: the cluster's admission webhooks, ValidatingAdmissionPolicies and quotas
       apply to the kinds of Cluster API, with these limits:
         - Objects that the services or clusterctl move write, such as Machines, skip
-          admission. Quotas count them but do not hold them back.
+          admission. Quotas count them but do not block them.
         - MutatingAdmissionPolicies do not apply.
         - Policies that use the CEL libraries url, ip, cidr, quantity, semver or
           format, or lists.range, follow their failurePolicy.
         - The gateway's Pod calls the webhooks, without a client certificate.
         - Params other than ConfigMaps, Secrets and Namespaces need a role for the
-          service account capi-system/gateway.""";
+          ServiceAccount capi-system/gateway.""";
 
   private HostNotes() {}
 
@@ -37,7 +37,7 @@ final class HostNotes {
       namespaces = Set.copyOf(host.api().names("v1", "Namespace", ""));
     } catch (Failure failure) {
       host.say(
-          "Warning: cannot tell whether every cluster has its namespace: " + failure.getMessage());
+          "Warning: cannot tell whether the namespace of every cluster still exists: " + failure.getMessage());
       return;
     }
     List<String> lost =

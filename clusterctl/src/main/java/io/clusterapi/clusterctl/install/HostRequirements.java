@@ -28,8 +28,9 @@ final class HostRequirements {
       throw Text.failure(
           "The API at "
               + host.api().server()
-              + " runs no Deployments, so it is no Kubernetes cluster.",
-          "Name a cluster with --kubeconfig.\nFor the local stack, use ./capi up, ./capi upgrade and ./capi down.");
+              + " serves no Deployments, so it is not a Kubernetes cluster.",
+          "Specify a cluster with --kubeconfig.\nFor the local stack, use ./capi up, ./capi"
+              + " upgrade and ./capi down.");
     }
   }
 
@@ -53,7 +54,8 @@ final class HostRequirements {
               .isPresent()) {
         throw Text.failure(
             id + " is being deleted.",
-            "Wait until it is gone, then run the command again. If it stays, clusterctl delete --all removes the APIServices that hold it.");
+            "Wait until it is gone, then run the command again. If it is stuck, clusterctl"
+                + " delete --all removes the APIServices that block its deletion.");
       }
     }
   }

@@ -124,7 +124,7 @@ public final class Installer {
             .collect(Collectors.joining(", "));
     String none = choices.bridge() ? "only foreign ones" : "none; add one with --infrastructure";
     host.say("  Providers:  " + (names.isEmpty() ? none : names));
-    choices.leftVersions().apiVersions().forEach(left -> host.say("  The host's: " + left));
+    choices.leftVersions().apiVersions().forEach(left -> host.say("  Served by the host cluster: " + left));
   }
 
   /** A provider that runs already reads its new Secret only when it starts. */
@@ -171,9 +171,11 @@ public final class Installer {
   private static void refuseOtherServer(String option, String installed, String given) {
     if (!installed.equals(given)) {
       throw Text.failure(
-          "%s is %s, but the installation uses %s. With another server it would forget its clusters."
+          ("%s is %s, but the installation uses %s. With another server, it would lose the"
+                  + " records of its clusters.")
               .formatted(option, given, installed),
-          "Install in another cluster and use clusterctl move. If only the server's address has changed, give the new one with --set.");
+          "Install in another cluster and use clusterctl move. If only the server's address has"
+              + " changed, specify the new one with --set.");
     }
   }
 }

@@ -107,7 +107,7 @@ record Inventory(
   void refuseWhileUpgrading() {
     if (upgrading()) {
       throw Text.failure(
-          "The upgrade from %s to %s has not ended.".formatted(previous.title(), release.title()),
+          "The upgrade from %s to %s has not finished.".formatted(previous.title(), release.title()),
           "Finish it with clusterctl upgrade apply.\nOr undo it with clusterctl upgrade rollback.");
     }
   }
@@ -116,7 +116,7 @@ record Inventory(
     if (new Semver(next.version()).isLowerThan(release.version())
         || !data.after(next.format().migrations()).isEmpty()) {
       throw Text.failure(
-          "The installation (%s) is of a newer build than this clusterctl (v%s)."
+          "The installation (%s) is a newer build than this clusterctl (v%s)."
               .formatted(release.title(), next.version()),
           "Use the newer clusterctl. To undo an upgrade, run clusterctl upgrade rollback.");
     }

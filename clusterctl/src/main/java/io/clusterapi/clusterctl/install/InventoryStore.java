@@ -31,8 +31,8 @@ final class InventoryStore {
     Optional<Inventory> found = host.get(ID).map(this::remember);
     if (found.isEmpty() && host.get(ObjectId.own("apps/v1", "Deployment", "gateway")).isPresent()) {
       throw Text.failure(
-          "The installation in capi-system is not clusterctl's: it has no " + ID + ".",
-          "Change it with the tool that made it, such as kubectl apply -k.");
+          "The installation in capi-system was not created by clusterctl: it has no " + ID + ".",
+          "Change it with the tool that created it, such as kubectl apply -k.");
     }
     return found;
   }
@@ -44,7 +44,7 @@ final class InventoryStore {
   static Failure notInstalled() {
     return Text.failure(
         "This cluster has no management plane.",
-        "Install one with clusterctl init, or name another cluster with --kubeconfig.");
+        "Install one with clusterctl init, or specify another cluster with --kubeconfig.");
   }
 
   /** As last read or written. */
@@ -69,8 +69,8 @@ final class InventoryStore {
         written.orElseThrow(
             () ->
                 Text.failure(
-                    "Another command changed the installation meanwhile.",
-                    "Run this one again when it has ended.")));
+                    "Another command changed the installation at the same time.",
+                    "Run this command again after the other one has finished.")));
   }
 
   /** Deletes the obsolete objects that pass the test, and removes them from the inventory. */

@@ -16,7 +16,10 @@ import java.util.Optional;
  */
 record ManagementApi(Host host, Release release) {
   private static final String FIREWALL =
-      "The gateway is ready, but the host's API server does not reach it. If that lasts, let the control plane call the Pods' port 8443; private GKE clusters need a firewall rule. Meanwhile no namespace finishes its deletion. To remove a new installation, run clusterctl delete --all --orphan-clusters.";
+      "The gateway is ready, but the host cluster's API server cannot reach it. If this"
+          + " persists, allow traffic from the control plane to port 8443 of the Pods; private"
+          + " GKE clusters need a firewall rule. Until then, namespace deletions cannot finish."
+          + " To remove a new installation, run clusterctl delete --all --orphan-clusters.";
 
   /** Call it when all Pods are ready. */
   void await() {
@@ -45,7 +48,7 @@ record ManagementApi(Host host, Release release) {
     host.api().forgetKinds();
     List<String> stale = versions.stream().filter(host.api()::isStale).toList();
     if (!stale.isEmpty()) {
-      return List.of("the host's discovery has not read " + Text.some(stale));
+      return List.of("the host cluster's API discovery has not yet loaded " + Text.some(stale));
     }
     List<String> services =
         release.ofKind("Deployment").stream().map(one -> ObjectId.of(one).name()).toList();
@@ -69,7 +72,7 @@ record ManagementApi(Host host, Release release) {
     try {
       Optional<ResourceType> type = host.api().type(kind.apiVersion(), kind.kind());
       if (type.isEmpty()) {
-        return Optional.of("the host's discovery lacks the kind " + kind.kind());
+        return Optional.of("the host cluster's API discovery lacks the kind " + kind.kind());
       }
       host.api()
           .read(

@@ -83,7 +83,7 @@ final class MonitoringCheck {
                       label ->
                           " --monitoring-label " + label.getKey() + "=" + label.getValue().asText())
                   .collect(Collectors.joining("", "  Run clusterctl init", ""))
-              : "  Its spec.%sSelector wants %s. Add such labels with --monitoring-label."
+              : "  Its spec.%sSelector requires %s. Add such labels with --monitoring-label."
                   .formatted(
                       prefix, LabelSelectors.format(Mapper.value(selector, LabelSelector.class))));
     }

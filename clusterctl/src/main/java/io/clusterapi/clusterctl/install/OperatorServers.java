@@ -22,7 +22,7 @@ record OperatorServers(Host host, Release release) {
               new Operated(
                   "strimzi.io/cluster",
                   "Strimzi must run and watch capi-system; set watchAnyNamespace or watchNamespaces in its chart."),
-          "KafkaUser", new Operated("", "Strimzi makes the user when the Kafka is ready."),
+          "KafkaUser", new Operated("", "Strimzi creates the user when the Kafka is ready."),
           "Cluster",
               new Operated("cnpg.io/cluster", "CloudNativePG must run and watch capi-system."));
 

@@ -58,7 +58,7 @@ final class Readiness {
     }
     JsonNode lastEnd = container.at("/lastState/terminated");
     return whyWaiting(object, container)
-        + (lastEnd.isObject() ? "\nits last run ended with " + describeEnd(lastEnd) : "");
+        + (lastEnd.isObject() ? "\nits last run terminated with " + describeEnd(lastEnd) : "");
   }
 
   private static String describeEnd(JsonNode end) {

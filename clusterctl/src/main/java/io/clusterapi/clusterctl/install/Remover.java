@@ -19,7 +19,7 @@ public final class Remover {
   private static final Pattern OWN_VOLUME =
       Pattern.compile("data-(kafka|postgres|\\d+-capi-capi)-\\d+");
   private static final String HAND_OVER =
-      "Delete the clusters first, or hand them over with clusterctl move.";
+      "Delete the clusters first, or transfer them with clusterctl move.";
 
   private final Host host;
   private final InventoryStore store;
@@ -94,7 +94,7 @@ public final class Remover {
             .keepingServersOf(known.release());
     if (!rest.samePrograms(known.release())) {
       throw Text.failure(
-          "The cluster runs %s, and this clusterctl is of another build, v%s."
+          "The cluster runs %s, and this clusterctl is a different build, v%s."
               .formatted(known.release().title(), version),
           "Use the clusterctl of the installation, or upgrade first.");
     }
@@ -118,7 +118,7 @@ public final class Remover {
     providers.forEach(
         provider ->
             host.say(
-                "Deleted provider-" + provider + ". Its stored objects and credentials stay."));
+                "Deleted provider-" + provider + ". Its stored objects and credentials are kept."));
   }
 
   /**
@@ -135,8 +135,8 @@ public final class Remover {
     Choices choices = known.release().choices();
     if (data && !choices.externalServers().isEmpty()) {
       throw Text.failure(
-          "--include-crd cannot delete what your own servers store.",
-          "Leave it out, and drop the database and the topics capi.* yourself.");
+          "--include-crd cannot delete the data in your own Kafka and PostgreSQL.",
+          "Omit the option, and drop the database and the topics capi.* yourself.");
     }
     List<String> owners =
         Stream.concat(Stream.of("cluster", "machine"), choices.providers().stream()).toList();
@@ -168,9 +168,9 @@ public final class Remover {
           .filter(id -> OWN_VOLUME.matcher(id.name()).matches())
           .forEach(host::delete);
       host.delete(InventoryStore.ID);
-      host.say("Deleted the stored objects. The Secrets stay in capi-system.");
+      host.say("Deleted the stored objects. The Secrets remain in capi-system.");
     } else {
-      host.say("Stored objects and keys stay. clusterctl init takes them up again.");
+      host.say("Stored objects and keys are kept. A later clusterctl init reuses them.");
     }
   }
 
@@ -231,7 +231,8 @@ public final class Remover {
     removeStandIns();
     dangling.forEach(host::delete);
     host.say(
-        "The namespace capi-system was deleted before. Deleted the APIServices and roles that it left behind. Any clusters run on, unmanaged.");
+        "The namespace capi-system was already deleted. Deleted the APIServices and roles that"
+            + " it left behind. Any clusters keep running, unmanaged.");
     return true;
   }
 
@@ -249,9 +250,9 @@ public final class Remover {
         throw Text.failure(
             "Cannot tell whether clusters exist: " + failure.getMessage(),
             "Nothing was deleted. Bring the services back with clusterctl init, or accept the risk with --orphan-clusters."
-                + (forGood ? " That destroys the records and keys of any clusters." : ""));
+                + (forGood ? " That destroys the stored objects and credentials of any clusters." : ""));
       }
-      host.say("Warning: cannot tell whether clusters exist. Any that do stay unmanaged.");
+      host.say("Warning: cannot tell whether clusters exist. Any that exist will be unmanaged.");
       return true;
     }
     if (managed.isEmpty()) {
@@ -259,7 +260,7 @@ public final class Remover {
     }
     if (forGood) {
       throw Text.failure(
-          "This would destroy the records and keys of " + Text.some(managed) + ".", remedy);
+          "This would destroy the stored objects and credentials of " + Text.some(managed) + ".", remedy);
     }
     if (!orphan) {
       throw Text.failure(

@@ -12,17 +12,18 @@ import java.util.stream.Stream;
  */
 public final class Upgrader {
   private static final String TRY =
-      "1. Try each new service beside the old one, without letting it lead";
+      "1. Test each new service on standby, next to the old one";
   private static final String STOP =
-      "2. Stop all services; clusters keep running, the management API pauses";
+      "2. Stop all services; clusters keep running, the management API is unavailable";
   private static final String START = "3. Start the new services, which migrate their tables";
   private static final String PRUNE = "4. Remove the objects that only the old version needs";
   private static final String ROLL =
-      "2. Replace the services Pod by Pod; the management API keeps answering";
+      "2. Replace the services Pod by Pod; the management API stays available";
   private static final String PRUNE_ROLLED =
       "3. Remove the objects that only the old version needs";
   private static final String RESTORE =
-      "To go back, scale the Deployments in capi-system to 0, restore PostgreSQL and Kafka from before the upgrade, and run:\n  clusterctl upgrade rollback --data-restored";
+      "To roll back, scale the Deployments in capi-system to 0, restore PostgreSQL and Kafka"
+          + " from before the upgrade, and run:\n  clusterctl upgrade rollback --data-restored";
 
   private final Host host;
   private final InventoryStore store;
@@ -55,8 +56,10 @@ public final class Upgrader {
               }
               host.say(
                   rolls
-                      ? "\nIf a step fails, the old version comes back."
-                      : "\nIf step 1 or 2 fails, the old version comes back. From step 3 on it cannot read the data: back up PostgreSQL and Kafka first.");
+                      ? "\nIf a step fails, the upgrade is rolled back."
+                      : "\nIf step 1 or 2 fails, the upgrade is rolled back. From step 3 on,"
+                            + " the old version cannot read the data: back up PostgreSQL and"
+                            + " Kafka first.");
               host.say("To upgrade, run clusterctl upgrade apply with the same options.");
             });
   }
@@ -111,7 +114,7 @@ public final class Upgrader {
     Inventory known = installed();
     if (known.previous() == null) {
       throw Text.failure(
-          "There is no version to go back to from " + known.release().title() + ".",
+          "There is no version to roll back to from " + known.release().title() + ".",
           "A rollback undoes the last upgrade, unless init or delete has changed the installation since.");
     }
     if (!dataRestored && !canGoBack()) {
@@ -132,7 +135,7 @@ public final class Upgrader {
       if (!force) {
         throw Text.failure(
             failure.getMessage(),
-            "Nothing was rolled back. Remove the cause, or run clusterctl upgrade rollback --force.");
+            "Nothing was rolled back. Fix the cause, or run clusterctl upgrade rollback --force.");
       }
       host.say("The feature level stays as it is: " + failure.getMessage());
     }
@@ -155,7 +158,7 @@ public final class Upgrader {
               .formatted(String.join(" and ", Release.images(newest.ofKind("StatefulSet")))));
     }
     if (known.upgrading()) {
-      host.say("An earlier upgrade has not ended.");
+      host.say("An earlier upgrade has not finished.");
     } else if (next.equals(known.release())) {
       host.say(
           "The management plane runs %s, the newest that this clusterctl has."
@@ -190,16 +193,16 @@ public final class Upgrader {
   private String recover() {
     if (!canGoBack()) {
       return unreadable()
-          + "\nRemove the cause and run clusterctl upgrade apply again.\n"
+          + "\nFix the cause and run clusterctl upgrade apply again.\n"
           + RESTORE;
     }
     try {
       goBack(false);
-      return "The upgrade is undone. Remove the cause and run it again.";
+      return "The upgrade was rolled back. Fix the cause and run it again.";
     } catch (Failure failure) {
-      return "Going back failed too: "
+      return "The rollback also failed: "
           + failure.getMessage()
-          + "\nRun clusterctl upgrade apply or clusterctl upgrade rollback to go on.";
+          + "\nRun clusterctl upgrade apply or clusterctl upgrade rollback to continue.";
     }
   }
 
@@ -216,7 +219,7 @@ public final class Upgrader {
   private void goBack(boolean dataRestored) {
     Release old = store.current().previous();
     boolean rolls = !dataRestored && store.current().release().format().runsBeside(old.format());
-    host.say("Going back to " + old.title());
+    host.say("Rolling back to " + old.title());
     store.save(store.current().goingBack().writtenBy(old));
     Inventory.Phase reached = store.current().phase();
     workloads.endTrial();

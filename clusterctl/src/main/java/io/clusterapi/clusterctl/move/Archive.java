@@ -59,11 +59,11 @@ final class Archive implements Store {
     if (!Files.exists(file)) {
       throw new Failure(
           "There is no archive " + file + ".",
-          "Name a folder that clusterctl move --to-directory of this project wrote.");
+          "Specify a directory written by this project's clusterctl move --to-directory.");
     }
     Archive archive = openFile(file, passphrase);
     if (archive.backup().isPresent()) {
-      throw new Failure(file + " holds a whole management plane.", "Use clusterctl restore.");
+      throw new Failure(file + " is a backup of a whole management plane.", "Use clusterctl restore.");
     }
     return archive;
   }
@@ -78,8 +78,8 @@ final class Archive implements Store {
       return new Archive(file, cipher, index).verified();
     } catch (GeneralSecurityException e) {
       throw new Failure(
-          "The passphrase does not open " + file + ".",
-          "Use the one that the archive was written with.");
+          "The passphrase does not decrypt " + file + ".",
+          "Use the passphrase that the archive was written with.");
     } catch (IOException | IllegalArgumentException e) {
       throw damaged(file);
     }
@@ -106,7 +106,7 @@ final class Archive implements Store {
     } catch (IOException e) {
       Refusal.ifAny(
           List.of(
-              "%s cannot be written: %s.\nName a folder that you may write to and that has room."
+              "%s cannot be written: %s.\nSpecify a writable directory with enough free space."
                   .formatted(file, e.getMessage())));
     }
   }
@@ -161,7 +161,7 @@ final class Archive implements Store {
   private static byte[] bytes(ZipFile zip, String part) throws IOException {
     ZipEntry entry = zip.getEntry(part);
     if (entry == null) {
-      throw new IOException("no part " + part);
+      throw new IOException("the archive has no entry " + part);
     }
     try (InputStream in = zip.getInputStream(entry)) {
       return in.readAllBytes();
@@ -170,7 +170,7 @@ final class Archive implements Store {
 
   private static Failure damaged(Path file) {
     return new Failure(
-        file + " is unreadable, damaged, or of a newer clusterctl.",
+        file + " is unreadable, damaged, or was written by a newer clusterctl.",
         "Check its permissions, or use another copy of it.");
   }
 }

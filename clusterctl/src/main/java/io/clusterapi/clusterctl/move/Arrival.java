@@ -81,7 +81,7 @@ final class Arrival {
     target.settle(move);
     Refusal.ifAny(
         checked(source, target, plan).missing.stream()
-            .map(entry -> entry.key() + " has not arrived.\nRun the command again.")
+            .map(entry -> entry.key() + " was not copied to the target.\nRun the command again.")
             .toList());
   }
 
@@ -90,7 +90,8 @@ final class Arrival {
     Semver to = Semver.coerce(target.version());
     if (from != null && to != null && to.isLowerThan(from)) {
       problems.add(
-          "The target has version %s, the source %s.\nUpgrade the target with clusterctl upgrade apply."
+          ("The target runs version %s, which is older than the source's %s.\nUpgrade the target"
+                  + " with clusterctl upgrade apply.")
               .formatted(to, from));
     }
     plan.all().stream()
@@ -107,7 +108,8 @@ final class Arrival {
       String found = target.identityNamespaces().get(entry.service());
       if (usesIdentityNamespace(entry) && !Objects.equals(wanted, found)) {
         problems.add(
-            "%s has its Secret in %s.\nSet capi.%s.identity-namespace of the target to that; it is %s."
+            ("%s has its Secret in the namespace %s.\nSet capi.%s.identity-namespace in the"
+                    + " target to that namespace; it is now %s.")
                 .formatted(entry.key(), wanted, entry.service().id(), found));
       }
     }
@@ -176,7 +178,7 @@ final class Arrival {
       if (Orders.canBeHeld(entry.kind(), order) && (isImport() || Orders.isHeld(order))) {
         noteHold(entry);
       } else if (stage == Orders.Stage.BEGUN && isImport()) {
-        notes.add("Warning: %s has begun, and goes on.".formatted(entry.key()));
+        notes.add("Warning: %s has already started, and will continue in the target.".formatted(entry.key()));
       }
     }
   }
@@ -189,11 +191,13 @@ final class Arrival {
   private void noteHold(MoveEntry order) {
     if (target.switchedOff().all().contains(Features.HELD_ORDERS)) {
       problems.add(
-          "%s must arrive held, which needs feature level %d in the target.\nRun clusterctl upgrade level %2$d there."
+          ("%s must be held in the target until you release it, which needs feature level %d in"
+                  + " the target.\nRun clusterctl upgrade level %2$d there.")
               .formatted(order.key(), Features.HELD_ORDERS.level()));
     }
     notes.add(
-        "Warning: %s arrives held, since it may have been called off.\n  %s"
+        ("Warning: %s will be held in the target, because it may have been canceled since the"
+                + " export.\n  %s")
             .formatted(
                 order.key(),
                 String.join(
@@ -206,7 +210,8 @@ final class Arrival {
       if (entry.kind().equals("SnapshotStore")
           && content(source, entry).path("spec").has("folder")) {
         notes.add(
-            "Warning: the files of %s stay on the source's disk.\nCopy them to the target's folder for snapshots, or it cannot restore them."
+            ("Warning: the files of %s stay on the source's disk.\nCopy them to the target's"
+                    + " snapshot directory, or it cannot restore them.")
                 .formatted(entry.key()));
       }
     }
@@ -218,7 +223,9 @@ final class Arrival {
         .forEach(
             entry ->
                 notes.add(
-                    "Warning: on each side, %s sees only the clusters there.\nAn empty stage holds all later ones, and a failure stops only its own side."
+                    ("Warning: each management plane's copy of %s sees only that plane's"
+                            + " clusters.\nAn empty stage blocks all later stages, and a"
+                            + " failure stops the rollout only in its own plane.")
                         .formatted(entry.key())));
   }
 
@@ -262,11 +269,13 @@ final class Arrival {
           entry.key()
               + (entry.uid().equals(found.uid())
                   ? " is in the target already, with the same UID.\nDo not delete it on either side: that deletes its machines."
-                  : " exists in the target, and is another one.\nMove it out of the target first, or choose another target."));
+                  : " already exists in the target with a different UID.\nMove it out of the"
+                        + " target first, or choose another target."));
     } else if (entry.kind().equals("RolloutPolicy")
         && !holds(source, entry).equals(holds(target, found))) {
       problems.add(
-          "%s has another pause or other skips in the target.\nMake its annotations %s and %s equal on both sides."
+          ("%s has a different pause state or different skipped clusters in the target.\nMake"
+                  + " its annotations %s and %s equal on both sides.")
               .formatted(entry.key(), RolloutControls.PAUSED, RolloutControls.SKIP));
     } else if (entry.kind().equals("HelmChartProxy")
         && !content(source, entry)
@@ -274,9 +283,10 @@ final class Arrival {
             .equals(content(target, found).at("/status/resolvedVersion"))) {
       problems.add(
           entry.key()
-              + " has resolved another version in the target.\nName the same version in spec.version on both sides.");
+              + " resolves to a different chart version in the target.\nSet the same version in"
+              + " spec.version on both sides.");
     } else if (declared(source, entry).equals(declared(target, found))) {
-      notes.add("  " + entry.key() + ": the target has the same");
+      notes.add("  " + entry.key() + ": the target already has an identical copy");
     } else {
       reportOtherContent(entry);
     }
@@ -284,11 +294,12 @@ final class Arrival {
 
   private void reportOtherContent(MoveEntry entry) {
     if (isCredential(entry) && !plan.moved().contains(entry) && !encryptsSnapshots(entry)) {
-      notes.add("  " + entry.key() + ": the target keeps its own, which differs");
+      notes.add("  " + entry.key() + ": the target keeps its own copy, which differs");
     } else {
       problems.add(
           entry.key()
-              + " exists in the target with other content.\nMake the two equal, or delete the one that nothing uses.");
+              + " exists in the target with different content.\nMake the two equal, or delete"
+              + " the one that nothing uses.");
     }
   }
 

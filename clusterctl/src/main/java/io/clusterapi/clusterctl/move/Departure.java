@@ -99,7 +99,7 @@ record Departure(MovePlan plan, List<String> problems, List<String> leavingProbl
         .filter(MoveEntry::blocks)
         .map(
             entry ->
-                "%s has the annotation\n%s. Remove it when the object may move."
+                "%s has the annotation\n%s. Remove it to allow the move."
                     .formatted(entry.key(), MoveEntry.BLOCK_MOVE))
         .toList();
   }

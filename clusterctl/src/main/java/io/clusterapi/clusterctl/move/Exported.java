@@ -76,7 +76,7 @@ final class Exported {
         .filter(standing -> !standing.message().isEmpty())
         .map(
             standing ->
-                "%s holds %s. Upstream starts it at once."
+                "%s has %s on hold. Upstream Cluster API will start it immediately."
                     .formatted(MovingObjects.key(object), standing.describeChange()));
   }
 
@@ -88,19 +88,21 @@ final class Exported {
               .filter(loss -> Protection.isOn(object));
       case "EtcdSnapshot" ->
           Optional.of(
-              "the EtcdSnapshot objects are removed. Their files stay in the stores, and nothing prunes them.");
+              "the EtcdSnapshot objects are removed. Their files remain in the SnapshotStores,"
+                  + " and are no longer pruned.");
       case "HelmChartProxy" ->
           Optional.of(
-              key + " stays behind. Its releases stay installed, and nothing upgrades them.");
-      case "DeletionRequest" -> Optional.of(key + " is called off.");
+              key + " is not moved. Its Helm releases stay installed, but are no longer upgraded.");
+      case "DeletionRequest" -> Optional.of(key + " is canceled.");
       case "CredentialRotation" ->
           Optional.of(
                   key
-                      + " ends halfway. Finish or undo it first: upstream cannot add a control-plane Machine meanwhile.")
+                      + " would be left unfinished. Finish or undo it first: upstream cannot"
+                      + " add a control-plane Machine during a rotation.")
               .filter(loss -> OperationObjects.isUnfinishedRotation(object));
       case "SnapshotStore", "EtcdRestore", "UpgradeCheck", "AccessGrant" -> Optional.empty();
       default ->
-          Optional.of(key + " ends for the moved clusters.")
+          Optional.of(key + " no longer applies to the moved clusters.")
               .filter(loss -> OperationKinds.contains(MovingObjects.kind(object)));
     };
   }
@@ -109,7 +111,7 @@ final class Exported {
     if (object.at("/metadata/annotations").has(MoveEntry.BLOCK_MOVE)) {
       objects.refuse(
           object,
-          "has the annotation\n%s. Remove it when the object may move."
+          "has the annotation\n%s. Remove it to allow the move."
               .formatted(MoveEntry.BLOCK_MOVE));
     }
     Kind type = Imported.typeOf(object).orElseThrow();
@@ -122,7 +124,8 @@ final class Exported {
             provider ->
                 objects.refuse(
                     object,
-                    "has its Secret in %s, and upstream reads it in %s.\nMove the Secret, and set capi.%s.identity-namespace."
+                    ("has its Secret in the namespace %s, but upstream reads it from %s.\nMove"
+                            + " the Secret, and set capi.%s.identity-namespace.")
                         .formatted(
                             source.identityNamespaces().get(type.owner()),
                             provider.namespace(),
@@ -139,7 +142,8 @@ final class Exported {
                         && ProviderCatalog.of(entry.service()).isPresent())
             .map(
                 entry ->
-                    "%s has not finished a call for Cluster %s/%s.\nRun the command again; clusterctl describe cluster shows a lasting problem."
+                    ("%s has not finished a cloud operation for Cluster %s/%s.\nRun the command"
+                            + " again; if this persists, see clusterctl describe cluster.")
                         .formatted(entry.service().service(), entry.namespace(), entry.cluster()))
             .distinct()
             .toList());

@@ -34,7 +34,8 @@ final class Fitness {
       if (!fit.contains(infrastructure)) {
         objects.refuse(
             cluster,
-            "has spec.infrastructureRef.kind \"%s\".\nOnly %s can move from or to upstream. Leave it out with --cluster."
+            ("has spec.infrastructureRef.kind \"%s\".\nOnly %s can move from or to upstream. Use"
+                    + " --cluster to select only other clusters.")
                 .formatted(infrastructure, String.join(", ", fit)));
       }
       String controlPlane = cluster.at("/spec/controlPlaneRef/kind").asText("KubeadmControlPlane");
@@ -51,7 +52,8 @@ final class Fitness {
             pool ->
                 objects.refuse(
                     pool,
-                    "is a pool, and pools cannot move from or to upstream.\nReplace it by a MachineDeployment first."));
+                    "is a pool, and pools cannot move from or to upstream.\nReplace it with a"
+                        + " MachineDeployment first."));
     for (String user :
         List.of("Machine", "MachineDeployment", "MachineSet", "KubeadmControlPlane")) {
       objects.ofKind(user).forEach(object -> checkReferences(object, objects));
@@ -67,7 +69,8 @@ final class Fitness {
               named ->
                   objects.refuse(
                       object,
-                      "has a %s of the kind %s, which is not supported.\nLeave its cluster out with --cluster."
+                      ("has a %s of the kind %s, which is not supported.\nUse --cluster to"
+                              + " select only other clusters.")
                           .formatted(field, named)));
     }
   }
@@ -86,7 +89,7 @@ final class Fitness {
       if (other != null && !host.isEmpty()) {
         objects.refuse(
             machine,
-            "has the spec.providerID of Machine %s.\nTwo Machines cannot share a host."
+            "has the same spec.providerID as Machine %s.\nTwo Machines cannot share an instance."
                 .formatted(other));
       }
     }
@@ -102,7 +105,7 @@ final class Fitness {
       }
     }
     if (!cluster.at("/status/initialization/controlPlaneInitialized").asBoolean()) {
-      objects.refuse(cluster, "has no initialized control plane.\nWait until it has.");
+      objects.refuse(cluster, "has no initialized control plane.\nWait until it is initialized.");
       return;
     }
     boolean externalEtcd =
@@ -142,7 +145,7 @@ final class Fitness {
 
   private static void checkMachine(ObjectNode machine, MovingObjects objects) {
     if (machine.at("/metadata/annotations").has(InPlaceMarks.IN_PROGRESS)) {
-      objects.refuse(machine, "is being updated in place.\nWait until that has ended.");
+      objects.refuse(machine, "is being updated in place.\nWait until the update has finished.");
     }
     boolean hosted =
         objects
@@ -183,13 +186,15 @@ final class Fitness {
         if (existing != wanted || (current != wanted && !held)) {
           objects.refuse(
               owner,
-              "wants %d Machines and has %d, %d of them up to date.\nWait until this change has ended."
+              ("should have %d Machines and has %d, %d of them up to date.\nWait until the"
+                      + " scaling or rollout has finished.")
                   .formatted(wanted, existing, current));
         } else if (owner.at("/status/observedGeneration").asLong()
             != owner.at("/metadata/generation").asLong()) {
           objects.refuse(
               owner,
-              "has a change that was not planned yet.\nWait a moment, or resume it if it is paused.");
+              "has a change that has not been reconciled yet.\nWait a moment, or resume it if"
+                  + " it is paused.");
         }
       }
     }

@@ -52,7 +52,8 @@ final class GlobalPools {
       }
       if (!paused.contains(pool.key())) {
         problems.add(
-            "%s would give out the same addresses on both sides.\nAnnotate it with %s.\nAfter the move, remove the annotation in the target only."
+            ("%s would allocate the same addresses in the source and the target.\nAnnotate it"
+                    + " with %s.\nAfter the move, remove the annotation in the target only.")
                 .formatted(pool.key(), PAUSED));
       }
     }

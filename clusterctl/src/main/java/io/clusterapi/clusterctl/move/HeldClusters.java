@@ -19,9 +19,11 @@ public final class HeldClusters {
   private static final int MOST_REASONS = 20;
 
   private static final String ADOPT_LATER =
-      "To adopt a host that has joined its cluster since, run clusterctl restore FILE again.";
+      "To adopt an instance that has joined its cluster in the meantime, run clusterctl restore"
+          + " FILE again.";
   private static final String OF_ANOTHER_PLANE =
-      "A cluster that is only in the cloud may belong to another plane. Then leave its hosts alone.";
+      "A cluster that exists only in the cloud may belong to another management plane. If so,"
+          + " do not touch its instances.";
 
   private final Plane plane;
   private final Consumer<String> out;
@@ -50,13 +52,13 @@ public final class HeldClusters {
         held.stream().map(HeldCluster::cluster).filter(one -> !stored.contains(one)).toList();
     if (unknown.size() < held.size()) {
       out.accept(
-          "Nobody builds, repairs or deletes a held cluster. Make its objects and the cloud agree,");
+          "A held cluster is not reconciled. Make its objects match its cloud resources,");
       out.accept("then run clusterctl restore --release NAME.");
       out.accept(ADOPT_LATER);
     }
     if (!unknown.isEmpty()) {
       out.accept(OF_ANOTHER_PLANE);
-      out.accept("If nobody will apply its manifests to this plane, end its hold:");
+      out.accept("If nobody will apply its manifests to this management plane, release it:");
       unknown.forEach(
           one -> out.accept("  clusterctl restore --release %s --force".formatted(one)));
     }
@@ -94,7 +96,7 @@ public final class HeldClusters {
   }
 
   private void refuseUnknownResources(List<ClusterName> clusters) {
-    out.accept("Comparing with the clouds");
+    out.accept("Comparing the objects with the cloud resources");
     List<String> problems = new ArrayList<>();
     PlaneComparison.run(
             plane,
@@ -107,10 +109,10 @@ public final class HeldClusters {
                     .forEach(one -> problems.add(cluster + ": " + one)));
     if (!problems.isEmpty()) {
       throw new Failure(
-          "A release could double or end hosts:\n- "
+          "Releasing the hold could duplicate or terminate instances:\n- "
               + String.join("\n- ", problems)
               + (readStored().containsAll(clusters) ? "" : "\n" + OF_ANOTHER_PLANE),
-          "Nothing was released. Remove the cause, or add --force.\n" + ADOPT_LATER);
+          "Nothing was released. Fix the cause, or add --force.\n" + ADOPT_LATER);
     }
   }
 
@@ -121,7 +123,7 @@ public final class HeldClusters {
         .ifPresent(
             move -> {
               throw new Failure(
-                  "%s has not ended %s.".formatted(plane.name(), move.title()),
+                  "%s has not finished %s.".formatted(plane.name(), move.title()),
                   "Run that command again.");
             });
     return plane.backups(Owner.CLUSTER).held();

@@ -114,11 +114,12 @@ final class Imported implements Store {
     Optional<Kind> type = typeOf(object);
     if (type.isEmpty()) {
       objects.remove(object);
-      notes.add("  " + key(object) + ": not taken over, nothing here uses its kind");
+      notes.add("  " + key(object) + ": not imported, because the management plane does not use its kind");
     } else if (uid(object).isEmpty() || !object.path("metadata").has("creationTimestamp")) {
       objects.refuse(
           object,
-          "lacks metadata.uid or creationTimestamp.\nName a folder that upstream's clusterctl move --to-directory wrote.");
+          "lacks metadata.uid or creationTimestamp.\nSpecify a directory written by upstream's"
+              + " clusterctl move --to-directory.");
     } else if (!type.get().apiVersion().equals(object.path("apiVersion").asText())) {
       objects.refuse(
           object,
@@ -188,7 +189,7 @@ final class Imported implements Store {
           .forEach(
               error ->
                   objects.refuse(
-                      object, "is refused: " + error.answer() + ".\nCorrect it in upstream."));
+                      object, "is rejected: " + error.answer() + ".\nCorrect it in upstream."));
     } catch (IllegalArgumentException | UncheckedIOException unreadable) {
       objects.refuse(object, "has a status that cannot be read.\nCorrect it in upstream.");
     }

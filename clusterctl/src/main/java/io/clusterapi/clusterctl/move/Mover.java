@@ -55,7 +55,7 @@ public final class Mover {
     if (source.id().equals(target.id())) {
       throw new Failure(
           "The source and the target are the same management plane.",
-          "Name another one with --to-kubeconfig.");
+          "Specify another target with --to-kubeconfig.");
     }
     Optional<Move> open = openAtSource(source, target.id(), namespaces);
     Optional<Move> incoming = open(target, Side.TARGET, source.id(), List.of());
@@ -125,7 +125,7 @@ public final class Mover {
         .ifPresent(
             move -> {
               throw new Failure(
-                  "%s has not ended %s (%s)."
+                  "%s has not finished %s (%s)."
                       .formatted(
                           source.name(),
                           move.title(),
@@ -142,7 +142,7 @@ public final class Mover {
     Move incoming = incoming(source, target, begun);
     if (outgoing.phase() == Phase.COMMITTED && incoming.phase() != Phase.COMMITTED) {
       throw new Failure(
-          target.name() + " has taken the clusters, but its database does not say so.",
+          target.name() + " has taken over the clusters, but its database has no record of that.",
           "Restore the newest state of that database.");
     }
     if (!incoming.phase().decided()) {
@@ -175,7 +175,7 @@ public final class Mover {
         && (open.isEmpty() || !Archive.open(directory, passphrase).id().equals(open.get().id()))) {
       throw new Failure(
           file + " exists. It may be the only copy of its clusters.",
-          "Name another folder with --to-directory.");
+          "Specify another directory with --to-directory.");
     }
     if (open.isEmpty()) {
       MovePlan plan = nonEmpty(source, depart(source, namespaces).checked(remove));
@@ -199,7 +199,7 @@ public final class Mover {
                   out.accept("Wrote " + file + ".");
                   out.accept(
                       decided.givesUp()
-                          ? "Nobody manages these clusters until you run move --from-directory."
+                          ? "These clusters are unmanaged until you run move --from-directory."
                           : "The source still manages these clusters. Restore them only if it is lost.");
                 },
                 () -> abort(source, Optional.empty())));
@@ -217,7 +217,7 @@ public final class Mover {
       List<String> clusters =
           archive.plan().moved().stream().filter(MovePlan::isCluster).map(MoveEntry::uid).toList();
       if (!clusters.isEmpty() && there.containsAll(clusters)) {
-        out.accept("The target has these clusters already. Nothing was changed.");
+        out.accept("The target already has these clusters. Nothing was changed.");
         return;
       }
       announce(archive.plan(), Arrival.checked(archive, target, archive.plan()).notes());
@@ -254,7 +254,7 @@ public final class Mover {
     incoming.ifPresent(move -> finish(target.get(), aborted(target.get(), move, Optional.empty())));
     out.accept(
         open.isEmpty() && incoming.isEmpty()
-            ? "No move is open. Nothing was changed."
+            ? "No move is in progress. Nothing was changed."
             : "Aborted. The clusters stay where they were.");
   }
 
@@ -265,8 +265,8 @@ public final class Mover {
           target.orElseThrow(
               () ->
                   new Failure(
-                      "Only " + open.peerName() + " knows whether it has taken the clusters.",
-                      "Name it with --to-kubeconfig."));
+                      "Only " + open.peerName() + " knows whether it has taken over the clusters.",
+                      "Specify its kubeconfig with --to-kubeconfig."));
       move =
           plane.advance(move, asked.advance(incoming(plane, asked, move), Phase.ABORTED).phase());
     }
@@ -279,7 +279,7 @@ public final class Mover {
   }
 
   private MovePlan stop(Plane source, Move move, boolean leaves) {
-    out.accept("Stopping the source's work on the clusters");
+    out.accept("Pausing reconciliation in the source");
     source.hold(move);
     source.settle(move);
     return Departure.read(source, move.namespaces(), move.clusters()).checked(leaves);
@@ -297,14 +297,14 @@ public final class Mover {
     }
     if (move.side() == Side.SOURCE) {
       out.accept(
-          move.givesUp() ? "Removing the clusters from the source" : "Resuming the source's work");
+          move.givesUp() ? "Removing the clusters from the source" : "Resuming reconciliation in the source");
       plane.finish(
           move, () -> Departure.read(plane, move.namespaces(), move.clusters()).plan().moved());
     } else {
       out.accept(
           move.givesUp()
               ? "Removing the copies from the target"
-              : "Starting the target's work on the clusters");
+              : "Starting reconciliation in the target");
       plane.finish(move, () -> plane.entries().stream().filter(MoveEntry::arrived).toList());
     }
   }
@@ -319,8 +319,8 @@ public final class Mover {
     } catch (Failure failure) {
       throw new Failure(
           failure.getMessage(),
-          "The move has not ended, and its clusters may be unmanaged until it does.\n"
-              + "Run the same command again to go on, or add --abort.");
+          "The move has not finished, and its clusters may be unmanaged until it does.\n"
+              + "Run the same command again to resume, or add --abort.");
     }
   }
 
@@ -342,7 +342,7 @@ public final class Mover {
         .ifPresent(
             move -> {
               throw new Failure(
-                  "%s has not ended %s (namespace %s)."
+                  "%s has not finished %s (namespace %s)."
                       .formatted(plane.name(), move.title(), String.join(", ", move.namespaces())),
                   "Run that command again, or with --abort.");
             });
@@ -352,7 +352,7 @@ public final class Mover {
   /** Tells of an open move. False if a dry run ends with that. */
   private boolean resumes(Optional<Move> open) {
     open.ifPresent(
-        move -> out.accept((dryRun ? "Would go on with " : "Going on with ") + move.title()));
+        move -> out.accept((dryRun ? "Would resume " : "Resuming ") + move.title()));
     return open.isEmpty() || !dryRun;
   }
 
@@ -396,7 +396,7 @@ public final class Mover {
                   plan.namespaces().size() == 1
                       ? "the namespace " + plan.namespaces().get(0)
                       : "any namespace"),
-          "See where the clusters are with kubectl get clusters -A; name the place with -n.");
+          "List the clusters with kubectl get clusters -A, and specify the namespace with -n.");
     }
     return plan;
   }

@@ -207,7 +207,7 @@ public final class Plane implements Store {
   void hold(Move move) {
     services.forEach(
         (owner, service) ->
-            patience.until(at(owner) + " to end its calls", () -> service.hold(move)));
+            patience.until(at(owner) + " to finish its operations", () -> service.hold(move)));
     // An older service forgets the choice, and a later command would remove the whole namespace.
     if (move.side() == Move.Side.SOURCE && !move.clusters().isEmpty()) {
       Refusal.ifAny(
@@ -216,7 +216,8 @@ public final class Plane implements Store {
               .map(
                   entry ->
                       at(entry.getKey())
-                          + " cannot move chosen clusters.\nUpgrade it with clusterctl upgrade apply.")
+                          + " does not support moving individual clusters.\nUpgrade it with"
+                          + " clusterctl upgrade apply.")
               .toList());
     }
   }

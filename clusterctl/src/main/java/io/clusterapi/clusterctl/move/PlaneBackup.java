@@ -19,7 +19,7 @@ public final class PlaneBackup {
   /** Writes a new file, and returns a line for the user. */
   public static String write(Plane plane, Path file, String passphrase, Instant now) {
     if (Files.exists(file)) {
-      throw new Failure(file + " exists. A backup never replaces a file.", "Name a new one.");
+      throw new Failure(file + " exists. A backup never replaces a file.", "Specify a new file.");
     }
     Map<Owner, BackupParticipant> services = new LinkedHashMap<>();
     plane.owners().forEach(owner -> services.put(owner, plane.backups(owner)));

@@ -129,7 +129,7 @@ final class PlaneComparison {
               cluster,
               Type.REQUESTED,
               entry.key()
-                  + " has not ended; %s it unless you still want it"
+                  + " has not finished; %s it unless you still want it"
                       .formatted(entry.kind().equals("CredentialRotation") ? "undo" : "delete"));
         }
       }

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  */
 public final class PlaneRestore {
   private static final String START_EMPTY =
-      "Restore onto a plane with an empty database and an empty Kafka.";
+      "Restore onto a management plane with an empty database and an empty Kafka.";
 
   private final Archive archive;
   private final ArchiveIndex.OfPlane backup;
@@ -36,7 +36,7 @@ public final class PlaneRestore {
   /** Opens a backup and checks every part of it. */
   public PlaneRestore(Path file, String passphrase, Consumer<String> out) {
     if (!Files.isRegularFile(file)) {
-      throw new Failure("There is no file " + file + ".", "Name one that clusterctl backup wrote.");
+      throw new Failure("There is no file " + file + ".", "Specify a file written by clusterctl backup.");
     }
     this.archive = Archive.openFile(file, passphrase);
     this.backup =
@@ -59,7 +59,7 @@ public final class PlaneRestore {
   public void restore(Plane target, Consumer<ObjectNode> declare) {
     Move move = target.find(archive.id()).orElseGet(() -> begin(target, declare));
     if (move.ended() && !move.givesUp()) {
-      out.accept("This backup is restored already.");
+      out.accept("This backup has already been restored.");
     }
     try {
       if (!move.phase().decided()) {
@@ -76,9 +76,9 @@ public final class PlaneRestore {
         return;
       }
     } catch (Failure failure) {
-      String next = "The restore has not ended. Run the same command again to go on.";
+      String next = "The restore has not finished. Run the same command again to resume.";
       throw failure instanceof Refusal refusal
-          ? refusal.reworded("The restore cannot go on:", next)
+          ? refusal.reworded("The restore cannot continue:", next)
           : new Failure(failure.getMessage(), next);
     }
     throw new Failure("Somebody has aborted this restore.", START_EMPTY);
@@ -113,7 +113,7 @@ public final class PlaneRestore {
         .ifPresent(
             open -> {
               throw new Failure(
-                  "%s has not ended %s.".formatted(target.name(), open.title()),
+                  "%s has not finished %s.".formatted(target.name(), open.title()),
                   "Run that command again.");
             });
     target.entries().stream()
@@ -142,7 +142,7 @@ public final class PlaneRestore {
   }
 
   private void compare(Plane target, Move move) {
-    out.accept("Comparing with the clouds");
+    out.accept("Comparing the objects with the cloud resources");
     List<HeldCluster> held = new ArrayList<>();
     PlaneComparison.run(target, cluster -> true, out)
         .forEach(
@@ -152,7 +152,7 @@ public final class PlaneRestore {
   }
 
   private void start(Plane target, Move move) {
-    out.accept("Starting the work on the clusters");
+    out.accept("Starting reconciliation of the clusters");
     for (Owner owner : target.owners()) {
       target.backups(owner).collect(move.id(), backup.uncollected().getOrDefault(owner, List.of()));
     }

@@ -95,7 +95,7 @@ record RemoteService(ApiClient api, Owner service, Patience patience) implements
           @Override
           public RuntimeException tooOld() {
             return new Failure(
-                "%s at %s knows no backups.".formatted(service.service(), api.server()),
+                "%s at %s does not support backups.".formatted(service.service(), api.server()),
                 "Upgrade it with clusterctl upgrade apply.");
           }
         });
@@ -105,7 +105,7 @@ record RemoteService(ApiClient api, Owner service, Patience patience) implements
     String path =
         "%s/%s/%s".formatted(MoveParticipant.PATH, service.name().toLowerCase(Locale.ROOT), step);
     String subject =
-        "take the step \"%s\" in %s at %s".formatted(step, service.service(), api.server());
+        "run the step \"%s\" in %s at %s".formatted(step, service.service(), api.server());
     return patience
         .answered(() -> api.post(path, Mapper.valueToTree(arguments), subject))
         .path("result");

@@ -22,7 +22,8 @@ final class Restores {
         .filter(OperationObjects::isRunningRestore)
         .map(
             restore ->
-                "%s has not ended in %s.\nWait until it has: a move stops all work in the namespace."
+                ("%s is still running in %s.\nWait until it has finished: a move stops all"
+                        + " reconciliation in the namespace.")
                     .formatted(MovingObjects.key(restore), objects.plane().name()))
         .toList();
   }

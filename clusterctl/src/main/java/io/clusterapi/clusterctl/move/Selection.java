@@ -217,7 +217,8 @@ final class Selection {
       if (!isShareable(object)) {
         problems.add(
             key(object)
-                + " is needed, but does not belong to the chosen clusters alone.\nChoose all clusters that refer to it, or wait until its Cluster owns it.");
+                + " is needed, but does not belong only to the selected clusters.\nChoose all"
+                + " clusters that refer to it, or wait until its Cluster owns it.");
       } else if (kind(object).endsWith("IPPool")) {
         checkPool(object, problems);
       }
@@ -237,11 +238,13 @@ final class Selection {
         .ifPresent(
             address ->
                 problems.add(
-                    "%s also has %s, which would stay.\nMove all clusters of the pool together."
+                    ("%s also has %s, which would stay in the source.\nMove all clusters of the"
+                            + " pool together.")
                         .formatted(key(pool), key(address))));
     if (!pool.at("/metadata/annotations").has(PAUSED)) {
       problems.add(
-          "%s would give out the same addresses on both sides.\nAnnotate it with %s.\nAfter the move, remove the annotation in the target only."
+          ("%s would allocate the same addresses in the source and the target.\nAnnotate it with"
+                  + " %s.\nAfter the move, remove the annotation in the target only.")
               .formatted(key(pool), PAUSED));
     }
   }

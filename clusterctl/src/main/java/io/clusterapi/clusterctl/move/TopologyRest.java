@@ -51,10 +51,12 @@ final class TopologyRest implements StoredObjects {
               change ->
                   objects.refuse(
                       cluster,
-                      "would have its class applied with this result: %s.\nLet upstream finish its work, or write these fields out in the class."
+                      ("would be changed when its ClusterClass is applied: %s.\nLet upstream"
+                              + " finish reconciling it, or set these fields explicitly in the"
+                              + " ClusterClass.")
                           .formatted(change.describe())));
     } catch (ProposalRefused | AdmissionRefused refused) {
-      objects.refuse(cluster, "cannot be planned from its class: " + refused.getMessage());
+      objects.refuse(cluster, "cannot be planned from its ClusterClass: " + refused.getMessage());
     }
   }
 

@@ -137,7 +137,7 @@ final class UpstreamApi extends Upstream {
                 () ->
                     new Failure(
                         id() + " serves no Clusters.",
-                        "Name the kubeconfig of a cluster that runs upstream's Cluster API.")),
+                        "Specify the kubeconfig of a cluster that runs upstream's Cluster API.")),
         List.of());
   }
 
@@ -330,7 +330,8 @@ final class UpstreamApi extends Upstream {
       } else if (get(object).filter(there -> !mayShare(object, there)).isPresent()) {
         objects.refuse(
             object,
-            "exists in upstream, and is another one.\nMake the two equal, or delete the one that nothing uses.");
+            "already exists in upstream as a different object.\nMake the two equal, or delete"
+                + " the one that nothing uses.");
       }
     }
     Refusal.ifAny(objects.problems());
@@ -416,7 +417,7 @@ final class UpstreamApi extends Upstream {
     } catch (ApiFailure failure) {
       if (failure.code() == 400 || failure.code() == 403 || failure.code() == 422) {
         Refusal.ifAny(
-            List.of("Upstream refuses %s: %s".formatted(key(object), failure.getMessage())));
+            List.of("Upstream rejects %s: %s".formatted(key(object), failure.getMessage())));
       }
       throw failure;
     }

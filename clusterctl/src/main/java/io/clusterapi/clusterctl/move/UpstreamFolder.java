@@ -54,7 +54,7 @@ final class UpstreamFolder extends Upstream {
           if (found.put(object.path("apiVersion").asText() + " " + key(object), object) != null) {
             throw new Failure(
                 "%s has a second %s.".formatted(file, key(object)),
-                "Name a folder that holds one backup.");
+                "Specify a directory that contains only one backup.");
           }
         }
       }
@@ -71,7 +71,7 @@ final class UpstreamFolder extends Upstream {
           || files.stream().mapToLong(file -> file.toFile().length()).sum() > MOST_BYTES) {
         throw new Failure(
             "%s has more than %d files or %d MiB.".formatted(folder, MOST_FILES, MOST_BYTES >> 20),
-            "Write one folder for each namespace.");
+            "Write one directory for each namespace.");
       }
       return files;
     } catch (IOException e) {
@@ -89,7 +89,8 @@ final class UpstreamFolder extends Upstream {
     } catch (IOException | ManifestInvalid e) {
       throw new Failure(
           file + " cannot be read as a Kubernetes object.",
-          "Name a folder that upstream's clusterctl move --to-directory wrote. For a backup of ours, use --from-directory.");
+          "Specify a directory written by upstream's clusterctl move --to-directory. For one"
+              + " written by this clusterctl, use --from-directory.");
     }
   }
 
@@ -133,8 +134,8 @@ final class UpstreamFolder extends Upstream {
   void requireRoom(MovingObjects exported) {
     if (!files().isEmpty()) {
       throw new Failure(
-          folder + " has files. They may be the only copy of other clusters.",
-          "Name an empty folder.");
+          folder + " is not empty. Its files may be the only copy of other clusters.",
+          "Specify an empty directory.");
     }
   }
 
@@ -158,7 +159,7 @@ final class UpstreamFolder extends Upstream {
     } catch (IOException e) {
       Refusal.ifAny(
           List.of(
-              "%s cannot be written: %s.\nName a folder that you may write to and that has room."
+              "%s cannot be written: %s.\nSpecify a writable directory with enough free space."
                   .formatted(folder, e.getMessage())));
     }
   }
@@ -188,11 +189,12 @@ final class UpstreamFolder extends Upstream {
   List<String> advise(boolean left) {
     return left
         ? List.of(
-            "Upstream resumes its clusters after it has written a folder. If it still runs, pause them there now, and never delete them there.")
+            "Upstream resumes its clusters after it has written the directory. If it still"
+                + " runs, pause them there now, and never delete them there.")
         : List.of(
-            "Nobody manages these clusters until upstream's clusterctl runs move --from-directory "
+            "These clusters are unmanaged until upstream's clusterctl runs move --from-directory "
                 + folder
                 + ".",
-            "The folder holds the clusters' keys in the clear.");
+            "The directory contains the clusters' credentials unencrypted.");
   }
 }

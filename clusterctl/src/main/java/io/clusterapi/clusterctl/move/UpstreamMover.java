@@ -63,7 +63,7 @@ public final class UpstreamMover {
           "This was a dry run. Upstream and the clouds were only read, and the target has removed its copies.");
       return;
     }
-    out.accept("Stopping the source's work on the clusters");
+    out.accept("Pausing reconciliation in the source");
     Selection paused = upstream.pause(chosen, move, plane);
     stage(move, new Imported(upstream, paused));
     upstream.requireUnchanged(chosen, paused);
@@ -86,7 +86,7 @@ public final class UpstreamMover {
             .filter(Finding::refuses)
             .map(finding -> finding.object() + " " + finding.text())
             .toList());
-    out.accept("The planners would create, replace and delete nothing.");
+    out.accept("The management plane would not create, replace or delete anything.");
   }
 
   /** Hands clusters to upstream; the arguments are those of {@link #takeOver}. */
@@ -110,7 +110,7 @@ public final class UpstreamMover {
   }
 
   private void sendOut(Move move, List<String> chosen) {
-    out.accept("Stopping the source's work on the clusters");
+    out.accept("Pausing reconciliation in the source");
     plane.hold(move);
     plane.settle(move);
     PlaneObjects source = PlaneObjects.of(plane);
@@ -143,7 +143,7 @@ public final class UpstreamMover {
     out.accept(
         any
             ? "Aborted. The clusters stay where they were."
-            : "No move is open. Nothing was changed.");
+            : "No move is in progress. Nothing was changed.");
   }
 
   /** Ends an interrupted move. True if that was all there is to do. */
@@ -154,9 +154,9 @@ public final class UpstreamMover {
       return false;
     }
     out.accept(
-        "%s with the move %s %s"
+        "%s the move %s %s"
             .formatted(
-                dryRun ? "Would go on" : "Going on",
+                dryRun ? "Would resume" : "Resuming",
                 side == Side.TARGET ? "from" : "to",
                 upstream.id()));
     if (dryRun) {
@@ -254,7 +254,7 @@ public final class UpstreamMover {
               .formatted(
                   place,
                   namespaces.isEmpty() ? "any namespace" : "the namespace " + namespaces.get(0)),
-          "See where the clusters are with kubectl get clusters -A; name the place with -n.");
+          "List the clusters with kubectl get clusters -A, and specify the namespace with -n.");
     }
     return chosen;
   }

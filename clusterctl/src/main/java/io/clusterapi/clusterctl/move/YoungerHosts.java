@@ -80,7 +80,7 @@ final class YoungerHosts {
       plane.finish(move, List::of);
       return;
     }
-    out.accept("Adopting the hosts that are younger than the backup");
+    out.accept("Adopting the instances that were created after the backup");
     plane.hold(move);
     plane.settle(move);
     List<ClusterName> clusters = move.clusters().stream().map(ClusterName::parse).toList();
@@ -145,7 +145,7 @@ final class YoungerHosts {
       adoption =
           plane.await(
               owner,
-              "examine the hosts of " + given.cluster(),
+              "examine the instances of " + given.cluster(),
               service -> service.examine(id, given));
     }
     return adoption;

@@ -65,7 +65,7 @@ public record OperationClient(ApiClient api, String namespace, String cluster) {
     annotate(object, annotations);
     if (!api.create(object)) {
       throw new Failure(
-          "%s %s/%s exists already.".formatted(kind, namespace, name), "Nothing was created.");
+          "%s %s/%s already exists.".formatted(kind, namespace, name), "Nothing was created.");
     }
   }
 

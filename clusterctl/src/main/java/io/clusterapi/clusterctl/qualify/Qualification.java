@@ -76,7 +76,7 @@ public final class Qualification {
         step(
             "upgrade",
             () -> {
-              report.log("Name a version with --upgrade-to to test an upgrade.");
+              report.log("Specify a version with --upgrade-to to test an upgrade.");
               return Verdict.NOT_TESTED;
             });
       } else {
@@ -175,7 +175,7 @@ public final class Qualification {
     }
     if (found.resources().size() < machines) {
       throw new Failure(
-          "The search misses some of the %d running Machines.".formatted(machines),
+          "The search of the cloud did not find all of the %d running Machines.".formatted(machines),
           "Look for leftovers in the cloud's console afterwards.");
     }
     return Verdict.PASSED;

@@ -63,7 +63,8 @@ public final class Fleet {
         throw refused;
       }
       warnings.accept(
-          "you may not list all namespaces, so this shows only the Clusters and policies of "
+          "you lack permission to list all namespaces, so this shows only the Clusters and"
+              + " policies of "
               + scope
               + ".");
       return this;

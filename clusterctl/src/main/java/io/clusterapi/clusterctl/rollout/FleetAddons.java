@@ -44,7 +44,7 @@ record FleetAddons(Map<String, List<String>> proposed, Map<String, List<String>>
     try {
       fleet.load(api, CHART, RELEASE);
     } catch (ApiFailure refused) {
-      warnings.accept("the plan leaves add-ons out: " + refused.getMessage());
+      warnings.accept("the plan omits add-ons: " + refused.getMessage());
       return NONE;
     }
     return of(fleet, manifests);

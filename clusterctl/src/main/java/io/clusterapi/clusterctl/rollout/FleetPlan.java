@@ -74,7 +74,7 @@ public record FleetPlan(
     if (!steps.isEmpty()) {
       lines.add(0, "To change: " + amount(steps) + ".");
     } else if (unplanned.isEmpty()) {
-      lines.add(0, "No machine is to change.");
+      lines.add(0, "No machines will change.");
     }
     return lines.all();
   }

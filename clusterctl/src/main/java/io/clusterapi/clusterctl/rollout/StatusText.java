@@ -140,7 +140,7 @@ public final class StatusText {
             one.message()
                 .replace(
                     " in stage %s of RolloutPolicy %s".formatted(one.stage(), one.policy()), ""),
-            one.deferred().isEmpty() ? "" : "change " + one.deferred() + " waits behind it")
+            one.deferred().isEmpty() ? "" : "change " + one.deferred() + " is queued behind it")
         .filter(part -> !part.isEmpty())
         .collect(Collectors.joining("; "));
   }
@@ -148,13 +148,13 @@ public final class StatusText {
   private static List<String> suggest(FleetStatus.Policy policy, List<Standing> clusters) {
     return switch (policy.state()) {
       case Paused ->
-          List.of("To go on: clusterctl rollout resume policy/" + arguments(policy.name(), ""));
+          List.of("To continue: clusterctl rollout resume policy/" + arguments(policy.name(), ""));
       case AwaitingApproval ->
           policy.stages().stream()
               .filter(FleetStatus::awaitsApproval)
               .map(
                   stage ->
-                      "To go on: clusterctl rollout approve "
+                      "To continue: clusterctl rollout approve "
                           + arguments(
                               policy.name(),
                               " " + stage.name + " --change " + stage.changeToApprove))
@@ -167,8 +167,8 @@ public final class StatusText {
               .flatMap(
                   cluster ->
                       Stream.of(
-                          "To look closer:      clusterctl describe cluster " + cluster,
-                          "To go on without it: clusterctl rollout skip " + cluster))
+                          "To investigate:         clusterctl describe cluster " + cluster,
+                          "To continue without it: clusterctl rollout skip " + cluster))
               .toList();
       case Complete, InProgress -> List.of();
     };

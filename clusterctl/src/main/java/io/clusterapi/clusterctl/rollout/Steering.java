@@ -37,7 +37,8 @@ public record Steering(ApiClient api, String namespace) {
     return new Failure(
         "There is no RolloutPolicy %s%s."
             .formatted(name, namespace.isEmpty() ? "" : " in the namespace " + namespace),
-        "See which there are with kubectl get rolloutpolicies -A, and name the namespace with -n.");
+        "List the policies with kubectl get rolloutpolicies -A, and specify the"
+            + " namespace with -n.");
   }
 
   public String setPaused(String name, boolean paused) {
@@ -49,12 +50,13 @@ public record Steering(ApiClient api, String namespace) {
             throw new Failure(
                 label(name) + (paused ? " is already paused." : " is not paused."),
                 !paused && Progress.of(policy.getStatus()).isStalled()
-                    ? "It has stopped. clusterctl rollout status tells why, and how to go on."
+                    ? "The rollout has stopped. clusterctl rollout status shows why, and how"
+                          + " to continue."
                     : "");
           }
           return paused ? "true" : "";
         });
-    return label(name) + (paused ? " is paused. No further replacement begins." : " is resumed.");
+    return label(name) + (paused ? " is paused. No further Machine replacement will start." : " is resumed.");
   }
 
   /**
@@ -66,7 +68,7 @@ public record Steering(ApiClient api, String namespace) {
     if (!names.contains(stageName)) {
       throw new Failure(
           "%s has no stage %s.".formatted(label(name), stageName),
-          "Name one of: " + String.join(", ", names) + ".");
+          "Choose one of: " + String.join(", ", names) + ".");
     }
     String subject = "Stage %s of %s".formatted(stageName, label(name));
     RolloutPolicyStatus.Stage stage =
@@ -79,8 +81,8 @@ public record Steering(ApiClient api, String namespace) {
                         "See what it waits for with clusterctl rollout status."));
     if (!seen.isEmpty() && !seen.equals(stage.changeToApprove)) {
       throw new Failure(
-          "%s has the change %s, not %s.".formatted(subject, stage.changeToApprove, seen),
-          "Look at it with clusterctl rollout plan, then approve it.");
+          "%s has the pending change %s, not %s.".formatted(subject, stage.changeToApprove, seen),
+          "Review it with clusterctl rollout plan, then approve it.");
     }
     annotate(name, RolloutControls.APPROVE + stageName, any -> stage.changeToApprove);
     return "%s is approved: change %s.".formatted(subject, stage.changeToApprove);
@@ -127,9 +129,9 @@ public record Steering(ApiClient api, String namespace) {
     if (cluster.message().isEmpty() && !deferred) {
       throw cluster.deferred().isEmpty()
           ? new Failure(
-              "Cluster %s holds no change.".formatted(cluster.cluster()), "Apply the change first.")
+              "Cluster %s has no held change.".formatted(cluster.cluster()), "Apply the change first.")
           : new Failure(
-              "Cluster %s already rotates its credentials.".formatted(cluster.cluster()),
+              "Cluster %s is already rotating its credentials.".formatted(cluster.cluster()),
               "To release the edit that waits behind the rotation, add --change %s."
                   .formatted(cluster.deferred()));
     }
@@ -141,9 +143,9 @@ public record Steering(ApiClient api, String namespace) {
     }
     if (!named.isEmpty() && !deferred && !named.equals(cluster.change())) {
       throw new Failure(
-          "Cluster %s has the change %s, not %s."
+          "Cluster %s has the pending change %s, not %s."
               .formatted(cluster.cluster(), cluster.change(), named),
-          "Look at it with clusterctl rollout status, then release it.");
+          "Review it with clusterctl rollout status, then release it.");
     }
     changeList(
         cluster,
@@ -152,11 +154,13 @@ public record Steering(ApiClient api, String namespace) {
           removeEntries(releases, cluster);
           releases.add(cluster.cluster() + "=" + (deferred ? named : cluster.change()));
         });
-    return "Cluster %s takes %s out of turn.\nA pause, a skip, the stage's limit%s still hold it."
+    return
+        ("Cluster %s may start %s without waiting for its turn.\nA pause, a skip, the stage's"
+                + " limit%s can still hold it.")
         .formatted(
             cluster.cluster(),
             deferred ? "change " + named : cluster.describeChange(),
-            cluster.rotating() && !deferred ? " and windows" : ", windows and the pre-flight");
+            cluster.rotating() && !deferred ? " and maintenance windows" : ", maintenance windows and pre-flight checks");
   }
 
   private static boolean removeEntries(Set<String> entries, Standing cluster) {
@@ -166,7 +170,7 @@ public record Steering(ApiClient api, String namespace) {
   private void changeList(Standing cluster, String annotation, Consumer<Set<String>> change) {
     if (cluster.policy().isEmpty()) {
       throw new Failure(
-          "Cluster %s is in no stage of one RolloutPolicy.".formatted(cluster.cluster()),
+          "Cluster %s does not belong to a stage of exactly one RolloutPolicy.".formatted(cluster.cluster()),
           "See what holds it with clusterctl rollout status.");
     }
     String[] path = cluster.policy().split("/", 2);

@@ -111,7 +111,7 @@ public final class SafetyText {
 
   private void addUnread() {
     if (!report.unread().isEmpty()) {
-      lines.add("Not read");
+      lines.add("Could not be read");
       report.unread().forEach(list -> addWrapped(lead(Verdict.Unknown), list.message(), INDENT));
       lines.add("");
     }

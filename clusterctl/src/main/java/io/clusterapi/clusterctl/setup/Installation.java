@@ -107,7 +107,8 @@ public record Installation(ApiClient api, String namespace, Instant now, Consume
     certifyServices();
     said.accept(
         phase == InstallationKeys.Phase.Retire
-            ? "The old token and authority end once the Pods see the change. Back up the Secret "
+            ? "The old token and CA become invalid once the Pods see the change. Back"
+                  + " up the Secret "
                 + OWN_KEYS
                 + " again."
             : "Wait five minutes, until all Pods see the change, before the next phase.");
@@ -121,7 +122,7 @@ public record Installation(ApiClient api, String namespace, Instant now, Consume
                 () ->
                     new Failure(
                         "There is no Secret %s/%s.".formatted(namespace, name),
-                        "Name the installation's namespace with -n."));
+                        "Specify the installation's namespace with -n."));
     String last = text(stored, InstallationKeys.PHASE);
     String reached = last.isEmpty() ? InstallationKeys.Phase.Retire.name() : last;
     if (reached.equals(phase.before().name())) {
@@ -145,9 +146,9 @@ public record Installation(ApiClient api, String namespace, Instant now, Consume
 
   private static Failure tooEarly(InstallationKeys.Phase phase, String secret) {
     return new Failure(
-        "The phase %s cannot begin: Secret %s has not passed %s."
+        "The phase %s cannot begin: Secret %s has not completed the phase %s."
             .formatted(phase, secret, phase.before()),
-        "Run trust, switch and retire in turn. Repeat a phase that was interrupted.");
+        "Run the phases trust, switch and retire in order. Repeat a phase that was interrupted.");
   }
 
   /** A certificate of this authority lets its holder call the services behind the gateway. */
@@ -174,9 +175,9 @@ public record Installation(ApiClient api, String namespace, Instant now, Consume
               text(stored.orElseThrow(), "tls.crt"), text(stored.get(), "tls.key"));
     } catch (PemException | IllegalArgumentException e) {
       throw new Failure(
-          "The Secret %s/%s holds no authority made by this command: %s."
+          "The Secret %s/%s does not contain a CA created by this command: %s."
               .formatted(namespace, name, e.getMessage()),
-          "Restore it from a backup. Or delete it: all certificates are made anew then.");
+          "Restore it from a backup. Or delete it, so that all certificates are issued again.");
     }
     CertificateAuthority current = found.renewedInTime(now);
     if (current != found) {

@@ -72,7 +72,7 @@ final class ClusterFiles {
             Kinds.of(Cluster.class),
             scope.namespace(),
             scope.cluster(),
-            () -> answer.add("The Cluster does not exist any more. Its history tells why."));
+            () -> answer.add("The Cluster does not exist any more. Its history shows why."));
     boolean gone = !answer.isEmpty();
     cluster.ifPresent(objects::add);
     for (Kind kind : Kinds.all()) {
@@ -179,7 +179,7 @@ final class ClusterFiles {
           if (found.path("metadata").has("continue")) {
             gaps.add(
                 "Earlier entries of " + file + " of " + scope,
-                "a bundle takes the newest " + HISTORY_ENTRIES);
+                "a bundle includes only the newest " + HISTORY_ENTRIES);
           }
           archive.addLines(Timeline.render(found, level.equals("status"), more), path(scope, file));
         });

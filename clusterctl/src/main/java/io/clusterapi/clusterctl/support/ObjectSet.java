@@ -72,7 +72,7 @@ final class ObjectSet {
           }
           gaps.add(
               "Some %s objects of %s".formatted(kind.kind(), subject),
-              "a bundle takes " + MOST_OF_A_KIND + " of a kind");
+              "a bundle includes at most " + MOST_OF_A_KIND + " of each kind");
           return false;
         });
   }
@@ -111,7 +111,7 @@ final class ObjectSet {
       return;
     }
     if (++references > MOST_REFERENCES) {
-      gaps.add("Some objects of " + subject, "a bundle follows " + MOST_REFERENCES + " references");
+      gaps.add("Some objects of " + subject, "a bundle follows at most " + MOST_REFERENCES + " references");
       return;
     }
     Optional<ObjectNode> found =

@@ -46,7 +46,7 @@ record PlaneReport(JsonNode answer) {
       return report;
     } catch (Failure failure) {
       boolean older = failure instanceof ApiFailure refusal && refusal.code() == 404;
-      gaps.add(ALL_OF_IT, older ? "this plane is older than release 0.5" : failure.getMessage());
+      gaps.add(ALL_OF_IT, older ? "this management plane is older than release 0.5" : failure.getMessage());
       return new PlaneReport(MissingNode.getInstance());
     }
   }
@@ -55,7 +55,7 @@ record PlaneReport(JsonNode answer) {
     if (!answer.path("plane").asBoolean()) {
       gaps.add(
           "Settings, consumer lag and the details of health checks",
-          "they need the right to list diagnostics and clusters in all namespaces");
+          "they require permission to list diagnostics and clusters in all namespaces");
     }
     for (JsonNode service : services()) {
       String what = "Operations and failed calls of " + nameOf(service);
@@ -64,7 +64,9 @@ record PlaneReport(JsonNode answer) {
       }
       if (service.path("otherReplicas").asBoolean()) {
         gaps.add(
-            what, "one active replica answered; the logs of the others have their failed calls");
+            what,
+                "only one active replica was queried; see the logs of the others for their"
+                    + " failed calls");
       }
       int leftOut =
           service.path(CALLS + "LeftOut").asInt() + service.path(OPERATIONS + "LeftOut").asInt();
@@ -153,7 +155,7 @@ record PlaneReport(JsonNode answer) {
       }
       addMeter(
           findings, service, "capi.relay.lag", NOTABLE_LAG, "%s has not published %d changes.");
-      addMeter(findings, service, "capi.dlq.records", 1, "%s made %d dead letters.");
+      addMeter(findings, service, "capi.dlq.records", 1, "%s produced %d dead letters.");
       addMeter(findings, service, "capi.planning.faults", 1, "%s failed to plan %d times.");
     }
     return findings;

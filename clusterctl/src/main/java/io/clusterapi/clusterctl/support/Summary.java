@@ -49,7 +49,7 @@ final class Summary {
         firstOfEach(plane.failedCalls(), "code").map(Summary::describeCall).toList(),
         "failed-calls.yaml");
     addSection(
-        "Operations that fail, one of each reason",
+        "Failing operations, one for each reason",
         firstOfEach(plane.failingOperations(), "reason").map(Summary::describeOperation).toList(),
         "operations.yaml");
   }

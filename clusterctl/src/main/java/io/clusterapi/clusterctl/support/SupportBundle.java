@@ -42,9 +42,9 @@ public final class SupportBundle {
                            (a key from the environment has dots in place of its dashes)
         consumer-lag.yaml  records that wait in Kafka, by consumer group and topic
         failed-calls.yaml  failed cloud calls with their request IDs, since a service's keptSince
-        operations.yaml    acts on the outside that have begun and not ended
+        operations.yaml    calls to clouds and other external systems that are in progress
         warnings.txt       Events of the type Warning
-        pods.txt, logs/    in a bundle of the whole plane on Kubernetes: its Pods, and the services' logs
+        pods.txt, logs/    in a bundle of a whole management plane on Kubernetes: its Pods and logs
         units.txt, logs/   the same on the server of an installation: its systemd units, and those logs
         clusters/          for each cluster: describe.txt, objects.yaml and its history
       The bundle hides secrets, and free text in specs. It shows names, IDs and addresses."""
@@ -147,7 +147,7 @@ public final class SupportBundle {
       return;
     }
     PlaneReport plane = PlaneReport.read(api, scope, gaps);
-    summary.addLine("The plane runs " + plane.describeVersions().orElse(version) + ".");
+    summary.addLine("The management plane runs " + plane.describeVersions().orElse(version) + ".");
     summary.addSection("Services", plane.findings(), "services.yaml");
     plane.addTo(archive);
     // The logs tell of all tenants.
@@ -182,7 +182,7 @@ public final class SupportBundle {
     reader.list(Kinds.of(Cluster.class), scope.namespace(), "", fleet::add);
     if (fleet.isFull()) {
       gaps.add(
-          "Some Clusters", "the list ends after " + fleet.size() + "; name a namespace with -n");
+          "Some Clusters", "the list ends after " + fleet.size() + "; specify a namespace with -n");
     }
     archive.addLines(fleet.lines(), "clusters.txt");
     addSharedObjects(archive, reader);
@@ -200,8 +200,8 @@ public final class SupportBundle {
       gaps.add(
           "Objects and history of %d more clusters".formatted(fleet.size() - gathered),
           gathered < mostClusters
-              ? "the bundle is full; name one cluster"
-              : "name one cluster, or raise --max-clusters");
+              ? "the bundle is full; specify one cluster"
+              : "specify one cluster, or raise --max-clusters");
     }
   }
 
@@ -232,7 +232,7 @@ public final class SupportBundle {
             .filter(event -> concerns.test(event.at("/involvedObject/uid").asText()))
             .toList();
     if (events.size() > MOST_WARNINGS) {
-      gaps.add("Older warnings", "a bundle takes the newest " + MOST_WARNINGS);
+      gaps.add("Older warnings", "a bundle includes only the newest " + MOST_WARNINGS);
     }
     TextTable table =
         new TextTable("LAST SEEN", "COUNT", "NAMESPACE", "OBJECT", "REASON", "MESSAGE");
@@ -250,16 +250,16 @@ public final class SupportBundle {
   }
 
   private static Failure exists(Path file) {
-    return new Failure(file + " exists already.", "Remove it, or name another file with --output.");
+    return new Failure(file + " already exists.", "Remove it, or specify another file with --output.");
   }
 
   private static Failure unwritable(Path file, IOException cause) {
     String why =
         cause instanceof FileSystemException refused
-            ? Objects.toString(refused.getReason(), "the folder refuses it")
+            ? Objects.toString(refused.getReason(), "the directory is not writable")
             : cause.getMessage();
     return new Failure(
         "%s cannot be written: %s.".formatted(file, why),
-        "Name a file with --output, in a folder that you may write to and that has room.");
+        "Specify a file with --output, in a writable directory with enough free space.");
   }
 }

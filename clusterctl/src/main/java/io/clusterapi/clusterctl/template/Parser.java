@@ -146,7 +146,7 @@ final class Parser {
     if (from == position) {
       throw error(
           start,
-          "a variable name must follow \"${\"; write \"$${\" for a dollar and a brace that are meant as text");
+          "a variable name must follow \"${\"; write \"$${\" for a literal dollar sign and brace");
     }
     return text.substring(from, position);
   }
@@ -170,7 +170,8 @@ final class Parser {
             + name
             + " cannot be read at '"
             + text.charAt(position)
-            + "': known are ${V}, ${V:=default}, ${V:-default}, ${V-default}, ${#V}, ${V^^}, ${V,,}, ${V#x}, ${V%x}, ${V/a/b} and ${V:1:2}";
+            + "': the supported forms are ${V}, ${V:=default}, ${V:-default}, ${V-default},"
+            + " ${#V}, ${V^^}, ${V,,}, ${V#x}, ${V%x}, ${V/a/b} and ${V:1:2}";
   }
 
   private TemplateError error(int at, String problem) {

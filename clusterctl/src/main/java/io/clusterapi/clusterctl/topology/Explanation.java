@@ -34,7 +34,7 @@ public final class Explanation {
     String name = cluster.at("/metadata/name").asText();
     if (!cluster.path("spec").has("topology")) {
       throw new Failure(
-          "The cluster " + name + " has no ClusterClass, so each value is in its own object.",
+          "The cluster " + name + " has no ClusterClass, so each value is set directly in its object.",
           "See who set it with kubectl get KIND NAME -o yaml --show-managed-fields.");
     }
     Matcher parts = OF_KIND.matcher(query);
@@ -62,7 +62,7 @@ public final class Explanation {
     if (lines.all().isEmpty()) {
       throw new Failure(
           "No object of the cluster " + name + " has a value for " + query + ".",
-          "Name a field such as replicas, or see them all with --explain spec.");
+          "Specify a field such as replicas, or see them all with --explain spec.");
     }
     return lines.all();
   }

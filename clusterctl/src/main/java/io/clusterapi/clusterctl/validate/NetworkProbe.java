@@ -75,7 +75,7 @@ record NetworkProbe(ApiClient api, Sandbox sandbox) {
         pod.describe() + (pod.message().isEmpty() ? sandbox.lastWarning(pod.name()) : ""),
         cause
             + (pod.lacksImage()
-                ? " In an air gap, name a copy of BusyBox with --test-image."
+                ? " In an air-gapped environment, specify a copy of BusyBox with --test-image."
                 : ""));
   }
 

@@ -110,7 +110,7 @@ class ClusterctlTest extends CommandTest {
         .hasToString(
             """
             error: There is no cluster none in the namespace team.
-            See which there are with kubectl get clusters -A, and name the namespace with -n.
+            List the clusters with kubectl get clusters -A, and specify the namespace with -n.
             """);
   }
 
@@ -127,7 +127,7 @@ class ClusterctlTest extends CommandTest {
         .put("status", "False")
         .put("message", "exceeded quota");
     assertThat(run("get", "kubeconfig", "demo")).isEqualTo(1);
-    assertThat(err.toString()).contains("is not in the host cluster: exceeded quota");
+    assertThat(err.toString()).contains("could not be published to the host cluster: exceeded quota");
 
     ObjectNode secret = object("v1", "Secret", "demo-kubeconfig");
     secret
@@ -249,7 +249,7 @@ class ClusterctlTest extends CommandTest {
     server.put(deployment);
 
     assertThat(run("rollout", "restart", "md/demo-md-0")).isEqualTo(1);
-    assertThat(err.toString()).contains("is already to be replaced at 2027-01-01T00:00:00Z");
+    assertThat(err.toString()).contains("already has a rollout scheduled at 2027-01-01T00:00:00Z");
   }
 
   @Test
@@ -405,7 +405,7 @@ class ClusterctlTest extends CommandTest {
   @Test
   void aTimeWithoutAKnownUnitIsRefusedWithExamples() {
     assertThat(run("get", "certificates", "--within=1w")).isEqualTo(2);
-    assertThat(err.toString()).contains("--within", "'1w' is no duration", "90s, 30m or 1d");
+    assertThat(err.toString()).contains("--within", "'1w' is not a valid duration", "90s, 30m or 1d");
   }
 
   private static List<CommandLine> all(CommandLine command) {

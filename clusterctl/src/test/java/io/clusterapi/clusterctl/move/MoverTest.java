@@ -163,7 +163,7 @@ class MoverTest {
       target.host = ApiClient.of(host.kubeconfig(folder));
 
       assertThatThrownBy(this::move)
-          .hasMessageContaining("ConfigMap team/cni exists in the target with other content");
+          .hasMessageContaining("ConfigMap team/cni exists in the target with different content");
       assertThat(target.keys()).containsExactly("Cluster team/resident");
 
       own.putObject("data").put("manifest", "ours");

@@ -107,10 +107,10 @@ class OperationsMoveTest {
     new Mover(printed::add, true).fromDirectory(folder, passphrase, target.plane());
     assertThat(String.join("\n", printed))
         .contains(
-            "DeletionRequest team/web arrives held",
+            "DeletionRequest team/web will be held in the target",
             "kubectl delete deletionrequest web -n team",
             "kubectl annotate deletionrequest web -n team operations.clusterapi.io/held-",
-            "CredentialRotation team/now has begun, and goes on");
+            "CredentialRotation team/now has already started, and will continue");
 
     new Mover(printed::add, false).fromDirectory(folder, passphrase, target.plane());
     assertThat(target.keys())
@@ -145,7 +145,7 @@ class OperationsMoveTest {
     put(target, "Secret", "", "s3", "'data':{'accessKeyID':'dHdv'}");
     put(target, "Secret", "", "keys", "'data':{'keys':'dHdv'}");
     assertThatThrownBy(() -> move(WEB))
-        .hasMessageContaining("Secret team/keys exists in the target with other content");
+        .hasMessageContaining("Secret team/keys exists in the target with different content");
 
     put(target, "Secret", "", "keys", "'data':{'keys':'b25l'}");
     move(WEB);
@@ -171,7 +171,7 @@ class OperationsMoveTest {
                               source.plane(), folder, "correct horse battery", TEAM, false);
                 }
               })
-          .hasMessageContaining("EtcdRestore team/now has not ended in https://source");
+          .hasMessageContaining("EtcdRestore team/now is still running in https://source");
       assertThat(source.actsOn("web") && !source.standsStill()).isTrue();
     }
   }
@@ -180,7 +180,7 @@ class OperationsMoveTest {
   void aRestoreInTheTargetStopsTheMove() {
     put(target, "EtcdRestore", "shop", "now", RUNNING);
 
-    assertThatThrownBy(() -> move(WEB)).hasMessageContaining("has not ended in https://target");
+    assertThatThrownBy(() -> move(WEB)).hasMessageContaining("is still running in https://target");
   }
 
   @Test
@@ -206,9 +206,9 @@ class OperationsMoveTest {
         .asString()
         .contains(
             "does not protect Cluster team/web",
-            "EtcdSnapshotSchedule team/hourly ends",
-            "DeletionRequest team/web is called off",
-            "files stay in the stores");
+            "EtcdSnapshotSchedule team/hourly no longer applies",
+            "DeletionRequest team/web is canceled",
+            "files remain in the SnapshotStores");
   }
 
   @Test
@@ -256,7 +256,7 @@ class OperationsMoveTest {
     MovingObjects.annotate(
         find(source, "RolloutPolicy team/fleet"), RolloutControls.PAUSED, "true");
 
-    assertThatThrownBy(() -> move(WEB)).hasMessageContaining("another pause");
+    assertThatThrownBy(() -> move(WEB)).hasMessageContaining("a different pause state");
   }
 
   @Test
@@ -281,9 +281,10 @@ class OperationsMoveTest {
     assertThat(warnings())
         .asString()
         .contains(
-            "RolloutPolicy team/fleet ends",
-            "MaintenanceWindow team/nights ends",
-            "Cluster team/web holds a change of 2 machines. Upstream starts it at once")
+            "RolloutPolicy team/fleet no longer applies",
+            "MaintenanceWindow team/nights no longer applies",
+            "Cluster team/web has a change of 2 machines on hold. Upstream Cluster API will start"
+                + " it immediately")
         .doesNotContain("UpgradeCheck");
   }
 

@@ -145,7 +145,7 @@ class PlaneRestoreTest {
             .allMatch(service -> stored.size() == 3 || !service.backups().held().isEmpty());
         if (!stored.isEmpty()) {
           assertThatThrownBy(() -> held().release(List.of(WEB), true))
-              .hasMessageContaining("has not ended");
+              .hasMessageContaining("has not finished");
         }
       }
       restore();
@@ -191,11 +191,11 @@ class PlaneRestoreTest {
             "  made: aws i-2",
             "  made: aws i-11")
         .anyMatch(line -> line.contains("run clusterctl restore FILE again"))
-        .anyMatch(line -> line.contains("may belong to another plane"))
+        .anyMatch(line -> line.contains("may belong to another management plane"))
         .contains("  clusterctl restore --release elsewhere/web --force")
         .noneMatch(line -> line.contains("team/web --force"));
     assertThatThrownBy(() -> held().release(List.of(ClusterName.parse("shop")), false))
-        .hasMessageContaining("may belong to another plane");
+        .hasMessageContaining("may belong to another management plane");
   }
 
   @Test
@@ -342,7 +342,7 @@ class PlaneRestoreTest {
     assertThatThrownBy(() -> PlaneBackup.write(source.plane(), file(), PASSPHRASE, Instant.EPOCH))
         .hasMessageContaining("never replaces");
     assertThatThrownBy(() -> new PlaneRestore(file(), "another passphrase", printed::add))
-        .hasMessageContaining("does not open");
+        .hasMessageContaining("does not decrypt");
 
     // A byte of the last part.
     bytes[text.lastIndexOf("PK\3\4") + 100] ^= 1;

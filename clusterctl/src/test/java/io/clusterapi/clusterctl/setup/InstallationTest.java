@@ -228,7 +228,7 @@ class InstallationTest {
       said.clear();
 
       assertThatThrownBy(() -> rotate(next))
-          .hasMessageContaining(unwritten + " has not passed " + phase);
+          .hasMessageContaining(unwritten + " has not completed the phase " + phase);
 
       assertThat(said).isEmpty();
       rotate(phase);

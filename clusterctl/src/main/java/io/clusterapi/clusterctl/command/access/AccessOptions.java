@@ -57,7 +57,8 @@ final class AccessOptions {
         .filter(trusted -> !access.isSignerAmong(trusted))
         .isPresent()) {
       terminal.warn(
-          "The cluster has a new authority. If kubectl reports an x509 error, get a new kubeconfig: clusterctl get access %s -n %s --role %s"
+          ("The cluster has a new CA. If kubectl reports an x509 error, get a new kubeconfig:"
+                  + " clusterctl get access %s -n %s --role %s")
               .formatted(cluster, request(terminal).namespace(), role));
     }
     return access;
@@ -67,7 +68,7 @@ final class AccessOptions {
     try {
       return keep(request(terminal).send(management.connect(terminal)).after(refused), terminal);
     } catch (Failure failure) {
-      terminal.warn("The cluster refuses your credential. " + failure.getMessage());
+      terminal.warn("The cluster rejects your credential. " + failure.getMessage());
       return refused;
     }
   }
@@ -123,7 +124,7 @@ final class AccessOptions {
             .orElseThrow(
                 () ->
                     new Failure(
-                        "--duration is " + duration + ".", "Give a time such as 30m or 8h."));
+                        "--duration is " + duration + ".", "Specify a duration such as 30m or 8h."));
     return new AccessRequest(
         management.namespace(management.read(terminal)),
         cluster,

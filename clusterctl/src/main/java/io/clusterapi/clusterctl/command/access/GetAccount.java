@@ -70,11 +70,11 @@ final class GetAccount implements Runnable {
     if (seconds < AccessKinds.SHORTEST_TOKEN.toSeconds()
         || seconds > AccessKinds.LONGEST_TOKEN.toSeconds()) {
       throw new Failure(
-          "--duration is %d seconds.".formatted(seconds), "Give a time from 10m to 366d.");
+          "--duration is %d seconds.".formatted(seconds), "Specify a duration from 10m to 366d.");
     }
     if (server != null && !("https".equals(server.getScheme()) && server.getHost() != null)) {
       throw new Failure(
-          "--server is " + server + ".", "Give an address such as https://HOST:PORT.");
+          "--server is " + server + ".", "Specify a URL such as https://HOST:PORT.");
     }
     ProgramAccount.Format format =
         Stream.of(ProgramAccount.Format.values())

@@ -84,16 +84,18 @@ final class GetCertificates implements Runnable {
           .println(
               within == null
                   ? "No cluster has certificates yet."
-                  : "No certificate ends within " + within.words() + ".");
+                  : "No certificate expires within " + within.words() + ".");
       return;
     }
     FleetCertificates.table(entries, now).forEach(terminal.out()::println);
     if (within != null) {
       throw new Failure(
-          "These certificates end within " + within.words() + ".",
+          "These certificates expire within " + within.words() + ".",
           entries.get(0).end().isBefore(now)
-              ? "A cluster that has expired cannot renew itself: follow \"Recover an expired cluster\" in docs/guide/certificates.md."
-              : "Renew a Machine's with clusterctl rollout restart, and an authority with clusterctl rotate cluster.");
+              ? "A cluster cannot renew certificates that have already expired: follow"
+                    + " \"Recover an expired cluster\" in docs/guide/certificates.md."
+              : "Renew a Machine's certificates with clusterctl rollout restart, and a CA with"
+                    + " clusterctl rotate cluster.");
     }
   }
 }

@@ -48,9 +48,9 @@ final class GetKubeconfig implements Runnable {
         if (condition.path("type").asText().equals("KubeconfigPublished")
             && condition.path("status").asText().equals("False")) {
           throw new Failure(
-              "The kubeconfig of the cluster %s/%s is not in the host cluster: %s"
+              "The kubeconfig of the cluster %s/%s could not be published to the host cluster: %s"
                   .formatted(namespace, name, condition.path("message").asText()),
-              "Remove the cause; the gateway tries again by itself.");
+              "Fix the cause; the gateway retries automatically.");
         }
       }
       throw new Failure(
@@ -59,7 +59,7 @@ final class GetKubeconfig implements Runnable {
               + "/"
               + name
               + " has no kubeconfig yet: its control plane is still being prepared.",
-          "See how far it is with clusterctl describe cluster "
+          "Check the progress with clusterctl describe cluster "
               + name
               + " -n "
               + namespace

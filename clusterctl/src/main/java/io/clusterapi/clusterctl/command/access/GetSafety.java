@@ -93,7 +93,7 @@ final class GetSafety implements Callable<Integer> {
           .orElseThrow(
               () ->
                   new CommandLine.TypeConversionException(
-                      "'" + text + "' is no positive duration, such as 90m or 48h"));
+                      "'" + text + "' is not a positive duration, such as 90m or 48h"));
     }
   }
 
@@ -129,7 +129,7 @@ final class GetSafety implements Callable<Integer> {
 
   /** Empty for a user who may not see it and for an older plane, unless the user asked for it. */
   private Optional<BackupStatus> readBackup(ApiClient api) {
-    String problem = "The management plane has no scheduled backups in its release. Upgrade it.";
+    String problem = "This release of the management plane does not support scheduled backups. Upgrade it.";
     try {
       JsonNode status = api.read(BackupStatus.PATH, "read the status of backups");
       if (status.has("phase")) {

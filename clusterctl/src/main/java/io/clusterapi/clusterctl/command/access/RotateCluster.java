@@ -110,7 +110,7 @@ final class RotateCluster implements Runnable {
     if (repeated.isPresent() && order.acceptRepeat(repeated.get())) {
       order.showAgain(
           repeated.get(),
-          "Its targets were %s. If you mean another rotation, add --again."
+          "Its targets were %s. To start a new rotation, add --again."
               .formatted(String.join(", ", targetsOf(repeated.get()))));
       return;
     }
@@ -162,7 +162,7 @@ final class RotateCluster implements Runnable {
             .formatted(client.cluster(), client.namespace());
     return switch (rotation.at("/status/phase").asText()) {
       case CredentialRotationSpec.TRUST ->
-          "PhaseReached: The Cluster trusts both credentials. " + next + "switch";
+          "PhaseReached: The Cluster trusts both the old and the new credentials. " + next + "switch";
       case CredentialRotationSpec.SWITCH ->
           "PhaseReached: The Cluster signs with the new keys, and still trusts the old ones. "
               + next
@@ -175,11 +175,11 @@ final class RotateCluster implements Runnable {
     String name = MovingObjects.name(running);
     if (!hasNamedKeys(running)) {
       throw new Failure(
-          MovingObjects.key(running) + " has not ended, and its targets cannot change.",
-          "Leave out --targets and --replacement to go on with it, or end it with --to undo.");
+          MovingObjects.key(running) + " is still in progress, and its targets cannot change.",
+          "Omit --targets and --replacement to resume it, or roll it back with --to undo.");
     }
     order.resume(name, spec);
-    terminal.out().println(MovingObjects.key(running) + " goes on.");
+    terminal.out().println(MovingObjects.key(running) + " continues.");
     return name;
   }
 

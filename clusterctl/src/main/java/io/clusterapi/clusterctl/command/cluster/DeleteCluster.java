@@ -83,7 +83,7 @@ public final class DeleteCluster implements Runnable {
   @Override
   public void run() {
     if (cancel && (dryRun || after != null)) {
-      throw new Failure("--cancel cannot go with --after or --dry-run.", "Give --cancel alone.");
+      throw new Failure("--cancel cannot be combined with --after or --dry-run.", "Use --cancel alone.");
     }
     ApiClient api = management.connect(terminal);
     String namespace = management.namespace(api);
@@ -113,7 +113,7 @@ public final class DeleteCluster implements Runnable {
       Thread.currentThread().interrupt();
       throw new Failure(
           "Interrupted; the deletion continues.",
-          "See how far it is with clusterctl describe cluster %s -n %s."
+          "Check the progress with clusterctl describe cluster %s -n %s."
               .formatted(name, namespace));
     }
   }
@@ -172,7 +172,7 @@ public final class DeleteCluster implements Runnable {
                   + namespace
                   + "/"
                   + name
-                  + " is not gone after "
+                  + " still exists after "
                   + Ages.of(taken)
                   + ": "
                   + state

@@ -140,11 +140,11 @@ final class DescribeCluster implements Callable<Integer> {
           "Use -o json or -o yaml, or omit it for the tree.");
     }
     if (explain != null && (watch || !output.isEmpty())) {
-      throw new Failure("--explain prints text, once.", "Omit --watch and --output.");
+      throw new Failure("--explain cannot be combined with --watch or --output.", "Omit --watch and --output.");
     }
     history.check();
     if (history.isUsed() && (watch || explain != null)) {
-      throw new Failure("--at and --history print the past, once.", "Omit --watch and --explain.");
+      throw new Failure("--at and --history cannot be combined with --watch or --explain.", "Omit --watch and --explain.");
     }
     ApiClient api = management.connect(terminal);
     String namespace = management.namespace(api);

@@ -46,10 +46,10 @@ final class HistoryOptions {
 
   void check() {
     if (!timeline && (level != null || limit != null || uid != null)) {
-      throw new Failure("--level, --limit and --uid apply to the timeline.", "Add --history.");
+      throw new Failure("--level, --limit and --uid require --history.", "Add --history.");
     }
     if (limit != null && limit < 1) {
-      throw new Failure("--limit is " + limit + ".", "Ask for at least 1 entry.");
+      throw new Failure("--limit is " + limit + ".", "Request at least 1 entry.");
     }
   }
 

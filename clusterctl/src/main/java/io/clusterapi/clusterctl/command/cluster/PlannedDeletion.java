@@ -42,7 +42,7 @@ record PlannedDeletion(ApiClient api, PrintWriter out, String namespace, String 
             "plan the deletion of cluster " + name);
     if (!plan.path("allowed").asBoolean()) {
       throw new Failure(
-          "The deletion would be refused.",
+          "The deletion would be rejected.",
           String.join("\n", plan.path("refusals").findValuesAsText("message")));
     }
     print(plan);
@@ -66,7 +66,7 @@ record PlannedDeletion(ApiClient api, PrintWriter out, String namespace, String 
     JsonNode snapshot = plan.at("/destroys/newestSnapshot");
     if (snapshot.isObject()) {
       out.printf(
-          "The newest etcd snapshot is %s, of %s.%n",
+          "The newest etcd snapshot is %s, taken at %s.%n",
           snapshot.path("name").asText(), snapshot.path("takenAt").asText());
     }
     plan.path("notes").forEach(note -> out.println(note.asText()));
@@ -85,10 +85,10 @@ record PlannedDeletion(ApiClient api, PrintWriter out, String namespace, String 
     ObjectNode cluster = readLivingCluster();
     ObjectNode request = newRequest(cluster, gracePeriod);
     String advice =
-        "Call it off with clusterctl delete cluster %s -n %s --cancel".formatted(name, namespace);
+        "Cancel it with clusterctl delete cluster %s -n %s --cancel".formatted(name, namespace);
     if (!findRequests(cluster).isEmpty() || !api.create(request)) {
       throw new Failure(
-          "The deletion of cluster %s/%s is requested already.".formatted(namespace, name), advice);
+          "The deletion of cluster %s/%s has already been requested.".formatted(namespace, name), advice);
     }
     out.printf("Cluster %s/%s will be deleted in %s.%n", namespace, name, gracePeriod);
     if (Protection.isOn(cluster)) {
@@ -109,7 +109,7 @@ record PlannedDeletion(ApiClient api, PrintWriter out, String namespace, String 
     readLivingCluster();
     out.printf(
         "The deletion of cluster %s/%s %s.%n",
-        namespace, name, requests.isEmpty() ? "was not requested" : "is called off");
+        namespace, name, requests.isEmpty() ? "was not requested" : "is canceled");
   }
 
   private List<ObjectNode> findRequests(ObjectNode cluster) {
@@ -125,8 +125,8 @@ record PlannedDeletion(ApiClient api, PrintWriter out, String namespace, String 
   private ObjectNode newRequest(ObjectNode cluster, String gracePeriod) {
     if (Durations.parse(gracePeriod).filter(seconds -> seconds >= 0).isEmpty()) {
       throw new Failure(
-          "--after is \"%s\", which is no grace period.".formatted(gracePeriod),
-          "Give a duration such as 30m, 24h or 7d.");
+          "--after is \"%s\", which is not a valid grace period.".formatted(gracePeriod),
+          "Specify a duration such as 30m, 24h or 7d.");
     }
     String uid = cluster.at("/metadata/uid").asText();
     ObjectNode request =
@@ -150,7 +150,7 @@ record PlannedDeletion(ApiClient api, PrintWriter out, String namespace, String 
       throw new Failure(
           "The deletion of cluster %s/%s has begun, and cannot be stopped."
               .formatted(namespace, name),
-          "See how far it is with clusterctl describe cluster %s -n %s."
+          "Check the progress with clusterctl describe cluster %s -n %s."
               .formatted(name, namespace));
     }
     return cluster;

@@ -169,7 +169,7 @@ final class GenerateCluster implements Runnable {
             .println(
                 "The ClusterClass "
                     + object.at("/metadata/name").asText()
-                    + " exists, so the manifest leaves it out.");
+                    + " already exists, so the manifest omits it.");
         // In a built-in template, the class is followed by its templates and add-ons.
         return objects.subList(0, objects.indexOf(object));
       }
@@ -189,7 +189,7 @@ final class GenerateCluster implements Runnable {
     } catch (Failure noApi) {
       terminal
           .err()
-          .println("No management API answers, so the manifest includes the ClusterClass.");
+          .println("No management API is reachable, so the manifest includes the ClusterClass.");
       return false;
     }
   }

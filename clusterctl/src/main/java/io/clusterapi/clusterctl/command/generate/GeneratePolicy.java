@@ -78,8 +78,8 @@ final class GeneratePolicy implements Runnable {
     List<String> chosen = choose(provider, policy, objects);
     if (addons && policy.rights(chosen).isEmpty()) {
       throw new Failure(
-          "The files have no chart that needs rights.",
-          "Generate them with --flavor complete, or leave -f out.");
+          "The files contain no Helm chart that needs cloud permissions.",
+          "Generate them with --flavor complete, or omit -f.");
     }
     ProviderDescriptor descriptor = ProviderCatalog.named(provider).orElseThrow();
     if (listFeatures) {
@@ -94,7 +94,7 @@ final class GeneratePolicy implements Runnable {
       terminal.out().println(policy.write(chosen, objects));
       policy.notes(chosen).forEach(note -> terminal.err().println("note: " + note));
       if (!addons && !descriptor.addonRights(objects).isEmpty()) {
-        terminal.err().println("note: The charts need rights of their own, which --addons prints.");
+        terminal.err().println("note: The Helm charts need their own cloud permissions, which --addons prints.");
       }
     }
   }
@@ -106,7 +106,8 @@ final class GeneratePolicy implements Runnable {
     terminal
         .err()
         .println(
-            "note: The provider and the add-ons share an account, so this one role covers both.");
+            "note: The provider and the add-ons share a cloud account, so this one role"
+                + " covers both.");
     Stream.concat(policy.notes(chosen).stream(), other.notes(used).stream())
         .forEach(note -> terminal.err().println("note: " + note));
   }
@@ -122,7 +123,7 @@ final class GeneratePolicy implements Runnable {
 
   private String providerOf(List<ObjectNode> objects) {
     if (files.isEmpty()) {
-      throw new Failure("Neither a provider nor a file is named.", choice());
+      throw new Failure("Neither a provider nor a file is specified.", choice());
     }
     List<String> found = providers(objects);
     if (found.isEmpty()) {
@@ -130,7 +131,7 @@ final class GeneratePolicy implements Runnable {
     }
     if (found.size() > 1) {
       throw new Failure(
-          "The files have objects of %s.".formatted(String.join(" and ", found)), choice());
+          "The files contain objects of several providers: %s.".formatted(String.join(" and ", found)), choice());
     }
     return found.get(0);
   }
@@ -154,7 +155,7 @@ final class GeneratePolicy implements Runnable {
   private static Failure nothingOf(String provider) {
     return new Failure(
         "The files have no object of %s.".formatted(provider),
-        "Name all files of the cluster with -f, and those of its ClusterClass.");
+        "Specify all files of the cluster with -f, and those of its ClusterClass.");
   }
 
   private List<String> choose(String provider, ProviderPolicy policy, List<ObjectNode> objects) {

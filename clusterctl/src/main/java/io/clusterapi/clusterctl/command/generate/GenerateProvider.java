@@ -60,8 +60,8 @@ final class GenerateProvider implements Runnable {
     ProviderOptions.Named named = install.providers();
     if (named.none()) {
       throw Text.failure(
-          "No option names a provider.",
-          "Give --core cluster-api, --infrastructure NAME, or both.");
+          "No provider is specified.",
+          "Use --core cluster-api, --infrastructure NAME, or both.");
     }
     Set<String> services = new HashSet<>();
     named.infrastructure().forEach(provider -> services.add("provider-" + provider));
@@ -121,7 +121,7 @@ final class GenerateProvider implements Runnable {
     } catch (IOException e) {
       throw Text.failure(
           "--write-to names " + file + ", which cannot be written.",
-          "Name a file in a folder that exists and that you may write to.");
+          "Specify a file in an existing, writable directory.");
     }
   }
 }

@@ -62,7 +62,7 @@ final class GenerateYaml implements Runnable {
         terminal.out().flush();
       }
     } catch (TemplateError e) {
-      throw new Failure("The template cannot be filled in: " + e.getMessage() + ".", "");
+      throw new Failure("The template cannot be rendered: " + e.getMessage() + ".", "");
     }
   }
 }

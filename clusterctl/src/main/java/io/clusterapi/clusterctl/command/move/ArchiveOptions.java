@@ -38,7 +38,7 @@ final class ArchiveOptions {
   void setStepTimeout(int seconds) {
     if (seconds < 1) {
       throw new CommandLine.ParameterException(
-          spec.commandLine(), "--step-timeout is " + seconds + "; give 1 second or more");
+          spec.commandLine(), "--step-timeout is " + seconds + "; it must be at least 1 second");
     }
     stepTimeout = Duration.ofSeconds(seconds);
   }
@@ -59,12 +59,12 @@ final class ArchiveOptions {
     if (passphrase.length() < SHORTEST_PASSPHRASE) {
       throw new Failure(
           "A backup needs a passphrase of at least %d characters.".formatted(SHORTEST_PASSPHRASE),
-          "Set " + PASSPHRASE + ", or name a file with --passphrase-file.");
+          "Set " + PASSPHRASE + ", or specify a file with --passphrase-file.");
     }
     if (passphrase.indexOf('\uFFFD') >= 0) {
       throw new Failure(
           PASSPHRASE + " has characters that this locale cannot read.",
-          "Name a file with --passphrase-file.");
+          "Specify a file with --passphrase-file.");
     }
     return passphrase;
   }

@@ -150,7 +150,7 @@ public final class MoveCommand implements Runnable {
 
   private List<String> namespaces(ApiClient api) {
     List<String> namespaces = allNamespaces ? List.of() : List.of(management.namespace(api));
-    refuse(namespaces.contains(""), "--namespace is empty; name one, or use --all-namespaces");
+    refuse(namespaces.contains(""), "--namespace is empty; specify a namespace, or use --all-namespaces");
     return namespaces;
   }
 
@@ -162,7 +162,7 @@ public final class MoveCommand implements Runnable {
         toKubeconfig == null ? management.connect(terminal) : connect(toKubeconfig, toContext);
     refuse(
         upstream.isAt(api),
-        "upstream's kubeconfig names the same API as that of this management plane");
+        "the kubeconfig for upstream Cluster API points to this management plane's own API");
     UpstreamMover mover = new UpstreamMover(terminal.out()::println, dryRun, upstream, plane(api));
     if (abort) {
       mover.abort(inward ? Move.Side.TARGET : Move.Side.SOURCE);
@@ -180,7 +180,7 @@ public final class MoveCommand implements Runnable {
     Path path = resolve(given);
     refuse(
         !Files.exists(path),
-        "%s: %s does not exist; name a kubeconfig or an existing folder".formatted(option, given));
+        "%s: %s does not exist; specify a kubeconfig or an existing directory".formatted(option, given));
     return Files.isDirectory(path)
         ? Upstream.in(path)
         : Upstream.at(connect(given, upstreamContext), archive.stepTimeout());
@@ -207,29 +207,32 @@ public final class MoveCommand implements Runnable {
             .count();
     refuse(
         toKubeconfig == null && sides == 0 && !dryRun && !abort,
-        "name the other side: --to-kubeconfig, --to-directory, --from-directory, --from-upstream or --to-upstream");
+        "specify the target or the source: --to-kubeconfig, --to-directory, --from-directory,"
+            + " --from-upstream or --to-upstream");
     refuse(
         fromUpstream != null && sides > 1,
-        "--from-upstream excludes --to-upstream, --to-directory and --from-directory");
+        "--from-upstream cannot be combined with --to-upstream, --to-directory or"
+            + " --from-directory");
     refuse(
         toUpstream != null && (sides > 1 || toKubeconfig != null),
-        "--to-upstream excludes --to-kubeconfig, --to-directory and --from-directory");
+        "--to-upstream cannot be combined with --to-kubeconfig, --to-directory or"
+            + " --from-directory");
     refuse(
         upstreamContext != null && fromUpstream == null && toUpstream == null,
         "--upstream-context needs --from-upstream or --to-upstream");
     refuse(
         !clusters.isEmpty() && (allNamespaces || fromDirectory != null),
-        "--cluster excludes --all-namespaces and --from-directory");
+        "--cluster cannot be combined with --all-namespaces or --from-directory");
     refuse(
         toDirectory != null && (toKubeconfig != null || fromDirectory != null),
-        "--to-directory excludes --to-kubeconfig and --from-directory");
+        "--to-directory cannot be combined with --to-kubeconfig or --from-directory");
     refuse(
         toContext != null && toKubeconfig == null, "--to-kubeconfig-context needs --to-kubeconfig");
     refuse(remove && toDirectory == null, "--remove-from-source needs --to-directory");
-    refuse(abort && dryRun, "--abort excludes --dry-run");
+    refuse(abort && dryRun, "--abort cannot be combined with --dry-run");
     refuse(
         allNamespaces && spec.commandLine().getParseResult().hasMatchedOption("--namespace"),
-        "--all-namespaces excludes --namespace");
+        "--all-namespaces cannot be combined with --namespace");
   }
 
   private void refuse(boolean wrong, String why) {

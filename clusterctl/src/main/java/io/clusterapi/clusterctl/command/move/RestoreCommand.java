@@ -69,7 +69,7 @@ public final class RestoreCommand implements Callable<Integer> {
   public Integer call() {
     refuse(
         Stream.of(file != null, status, !released.isEmpty()).filter(given -> given).count() != 1,
-        "give one of FILE, --status and --release");
+        "specify exactly one of FILE, --status and --release");
     refuse(force && released.isEmpty(), "--force needs --release");
     refuse(verify && file == null, "--verify needs FILE");
     Optional<PlaneRestore> backup =

@@ -29,6 +29,6 @@ public final class Management extends PlaneOptions {
   public static Failure noCluster(String namespace, String name) {
     return new Failure(
         "There is no cluster " + name + " in the namespace " + namespace + ".",
-        "See which there are with kubectl get clusters -A, and name the namespace with -n.");
+        "List the clusters with kubectl get clusters -A, and specify the namespace with -n.");
   }
 }

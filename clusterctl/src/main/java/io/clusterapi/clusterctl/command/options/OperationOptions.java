@@ -56,7 +56,8 @@ public final class OperationOptions {
     Optional<ManagedService> service = ManagedService.ofCluster(found);
     if (service.isPresent()) {
       throw new Failure(
-          "%s runs the control plane of Cluster %s, and gives nobody its etcd or its keys."
+          ("%s runs the control plane of Cluster %s, and provides no access to its etcd or its"
+                  + " private keys.")
               .formatted(service.get().name(), cluster),
           remedy);
     }

@@ -23,7 +23,7 @@ public final class OutputFile {
     } catch (IOException e) {
       throw new Failure(
           "The file " + file + " cannot be written.",
-          "Name a file in an existing folder with " + option + ".");
+          "Specify a file in an existing directory with " + option + ".");
     }
   }
 }

@@ -35,7 +35,7 @@ public record RepeatableOrder(
     terminal
         .out()
         .printf(
-            "Created %s %s/%s. It goes on without this command.%n", kind, client.namespace(), name);
+            "Created %s %s/%s. It continues even if this command exits.%n", kind, client.namespace(), name);
     return name;
   }
 
@@ -90,7 +90,7 @@ public record RepeatableOrder(
     terminal
         .out()
         .printf(
-            "%s has already ended, at %s.%n%s%nNothing has changed. %s%n",
+            "%s already finished at %s.%n%s%nNothing has changed. %s%n",
             MovingObjects.key(ended),
             Receipts.finishedAt(ended),
             OperationObjects.describe(ended),

@@ -11,6 +11,6 @@ public final class Seconds implements CommandLine.ITypeConverter<Integer> {
         .orElseThrow(
             () ->
                 new CommandLine.TypeConversionException(
-                    "'" + text + "' is no duration; give one such as 90s, 30m or 1d"));
+                    "'" + text + "' is not a valid duration; use a value such as 90s, 30m or 1d"));
   }
 }

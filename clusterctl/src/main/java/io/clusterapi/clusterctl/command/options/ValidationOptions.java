@@ -53,7 +53,7 @@ public final class ValidationOptions {
     if (!image.matches("\\S+")) {
       throw new Failure(
           "--test-image is \"" + image + "\".",
-          "Name an image, such as registry.example.com/busybox:1.35.0.");
+          "Specify an image, such as registry.example.com/busybox:1.35.0.");
     }
     return new ValidationRequest(
         image,

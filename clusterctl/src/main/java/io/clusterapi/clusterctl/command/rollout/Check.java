@@ -77,7 +77,7 @@ public final class Check implements Callable<Integer> {
             .orElseThrow(
                 () ->
                     new Failure(
-                        "The files have no Cluster.", "Name all files of the cluster with -f."));
+                        "The files have no Cluster.", "Specify all files of the cluster with -f."));
     ApiClient api = management.connect(terminal);
     String namespace = cluster.at("/metadata/namespace").asText();
     ObjectNode request = Mapper.json().createObjectNode();

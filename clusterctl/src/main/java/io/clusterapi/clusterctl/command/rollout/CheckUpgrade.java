@@ -76,7 +76,7 @@ public final class CheckUpgrade implements Callable<Integer> {
   @Override
   public Integer call() {
     if (to == null && !(via.isEmpty() && images.isEmpty())) {
-      throw new Failure("--via and --image need --to.", "Name the version with --to.");
+      throw new Failure("--via and --image need --to.", "Specify the version with --to.");
     }
     Optional<UpgradeRequest> request =
         Optional.ofNullable(to).map(version -> UpgradeRequest.of(version, via, images));
@@ -87,7 +87,7 @@ public final class CheckUpgrade implements Callable<Integer> {
             .orElseThrow(() -> Management.noCluster(namespace, name));
     PreflightClient client = new PreflightClient(api, objects.cluster());
     if (!client.isServed()) {
-      throw new Failure("The management plane has no pre-flight.", "Upgrade it first.");
+      throw new Failure("This release of the management plane does not support pre-flight checks.", "Upgrade it first.");
     }
     UpgradeCheckStatus status =
         client.run(
@@ -113,7 +113,7 @@ public final class CheckUpgrade implements Callable<Integer> {
       if (!images.isEmpty()) {
         throw refusal;
       }
-      terminal.err().println("warning: upgrade cluster would refuse this. " + refusal.text());
+      terminal.err().println("warning: clusterctl upgrade cluster would reject this upgrade. " + refusal.text());
       UpgradeCheckSpec spec = new UpgradeCheckSpec();
       spec.version = request.to();
       spec.via = request.via();

@@ -66,8 +66,8 @@ final class PlanRollout implements Callable<Integer> {
             .orElseThrow(
                 () ->
                     new Failure(
-                        "--each is \"%s\", which is no duration.".formatted(each),
-                        "Give one such as 20m."));
+                        "--each is \"%s\", which is not a valid duration.".formatted(each),
+                        "Use a value such as 20m."));
     List<ObjectNode> manifests = PlanTopology.read(terminal, files);
     ApiClient api = options.management.connect(terminal);
     manifests.forEach(
@@ -80,7 +80,9 @@ final class PlanRollout implements Callable<Integer> {
     List<String> text = new ArrayList<>(plan.lines(now, FleetOptions.mostClusters(all)));
     if (duration.isZero()
         && plan.steps().stream().anyMatch(step -> step.wave() != null && step.wave() > 1)) {
-      text.add("The times leave out how long a cluster takes; --each 20m adds that.");
+      text.add(
+          "The times exclude the duration of each cluster's rollout; to include it,"
+              + " add --each 20m.");
     }
     if (!files.isEmpty()) {
       text.add("Nothing was applied.");

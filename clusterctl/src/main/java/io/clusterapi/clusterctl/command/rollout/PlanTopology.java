@@ -100,8 +100,8 @@ final class PlanTopology implements Callable<Integer> {
             .toList();
     if (only != null && clusters.isEmpty()) {
       throw new Failure(
-          "The files concern no cluster " + only + ".",
-          "Omit --cluster to see which they concern.");
+          "The files do not affect the cluster " + only + ".",
+          "Omit --cluster to see which clusters they affect.");
     }
     PlanReport report = new PlanReport(stored);
     Map<Path, ObjectNode> written = new LinkedHashMap<>();
@@ -162,8 +162,8 @@ final class PlanTopology implements Callable<Integer> {
       }
     } catch (IOException e) {
       throw new Failure(
-          "The folder " + output + " exists already or cannot be written.",
-          "Name a new folder in an existing one with --output-directory.");
+          "The directory " + output + " already exists or cannot be written.",
+          "Specify a new directory in an existing one with --output-directory.");
     }
   }
 }

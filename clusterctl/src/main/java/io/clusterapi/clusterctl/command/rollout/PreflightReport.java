@@ -43,7 +43,8 @@ final class PreflightReport {
     if (!holding(status).isEmpty()) {
       String suffix = status.version == null ? "" : "@" + status.version;
       out.printf(
-          "%nUnder a RolloutPolicy these findings hold the cluster. This annotation of the Cluster waives them:%n  %s=%s%n",
+          "%nUnder a RolloutPolicy these findings block the upgrade. To waive them, add this"
+              + " annotation to the Cluster:%n  %s=%s%n",
           PreflightWaiver.ANNOTATION,
           status.findings.stream()
               .filter(UpgradeFinding::blocks)

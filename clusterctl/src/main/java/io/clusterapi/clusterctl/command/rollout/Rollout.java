@@ -70,7 +70,7 @@ public final class Rollout implements Runnable {
     requireReplaceable(target);
     if (isAfter(after, now)) {
       throw new Failure(
-          target.label() + " is already to be replaced at " + after + ".",
+          target.label() + " already has a rollout scheduled at " + after + ".",
           "Wait for it, or remove spec.rollout.after first.");
     }
     ObjectNode patch = JsonNodeFactory.instance.objectNode();
@@ -86,7 +86,8 @@ public final class Rollout implements Runnable {
         .println(
             target.label()
                 + (governed
-                    ? " is replaced when its stage and windows allow it. See: clusterctl rollout status -n "
+                    ? " will be rolled out when its stage and maintenance windows allow it."
+                          + " See: clusterctl rollout status -n "
                         + target.namespace()
                     : " is being replaced."));
   }
@@ -98,7 +99,7 @@ public final class Rollout implements Runnable {
       String source =
           ManagedService.findBooting(infrastructure).isPresent() ? "image" : "launch template";
       throw new Failure(
-          "%s has a %s, whose nodes only a new version or %s replaces."
+          "%s has a %s, whose nodes are replaced only when the version or the %s changes."
               .formatted(target.label(), infrastructure, source),
           "Delete its Machines one after the other with kubectl delete machine.");
     }
@@ -260,9 +261,9 @@ public final class Rollout implements Runnable {
                             + " in the namespace "
                             + namespace
                             + ".",
-                        "See which there are with kubectl get "
+                        "List them with kubectl get "
                             + type.plural()
-                            + " -A, and name the namespace with -n."));
+                            + " -A, and specify the namespace with -n."));
     return new Target(api, type, namespace, parts[1], object);
   }
 
@@ -334,7 +335,7 @@ public final class Rollout implements Runnable {
 
     void patch(ObjectNode patch) {
       if (api.patch(type.apiVersion(), type.kind(), namespace, name, patch).isEmpty()) {
-        throw new Failure(label() + " was deleted meanwhile.", "");
+        throw new Failure(label() + " was deleted in the meantime.", "");
       }
     }
   }

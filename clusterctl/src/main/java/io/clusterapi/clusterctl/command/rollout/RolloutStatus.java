@@ -82,7 +82,7 @@ final class RolloutStatus implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     if (!watch && (keepGoing || timeout != null)) {
-      throw new Failure("--keep-going and --timeout belong to a watch.", "Add --watch.");
+      throw new Failure("--keep-going and --timeout require --watch.", "Add --watch.");
     }
     policy = Steering.findPolicyName(policy).orElse(policy);
     ApiClient api = options.management.connect(terminal);

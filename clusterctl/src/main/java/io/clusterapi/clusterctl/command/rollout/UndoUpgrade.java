@@ -112,7 +112,8 @@ public final class UndoUpgrade implements Runnable {
       terminal
           .out()
           .printf(
-              "Cluster %s/%s has already gone back to the snapshot %s. To go back further, add --snapshot.%n",
+              "Cluster %s/%s has already been rolled back to the snapshot %s. To roll back"
+                  + " further, add --snapshot.%n",
               client.namespace(), name, chosen);
     } else {
       show(plan, client);
@@ -135,19 +136,21 @@ public final class UndoUpgrade implements Runnable {
   private void show(UndoPlan plan, OperationClient client) {
     PrintWriter out = terminal.out();
     out.printf(
-        "Cluster %s/%s goes back to %s and the snapshot %s.%n",
+        "Cluster %s/%s will be rolled back to %s and the snapshot %s.%n",
         client.namespace(), name, plan.version(), MovingObjects.name(plan.snapshot()));
     plan.lines().forEach(out::println);
     plan.findEarlierSnapshot()
         .ifPresent(
             earlier ->
                 out.printf(
-                    "The upgrade had begun when that snapshot was taken. To go back further, add --snapshot %s.%n",
+                    "The upgrade had begun when that snapshot was taken. To roll back further,"
+                        + " add --snapshot %s.%n",
                     MovingObjects.name(earlier)));
     out.printf(
-        "All that etcd stored after %s is lost. The cluster's API is down meanwhile.%n",
+        "All data written to etcd after %s will be lost. The cluster's API is down during"
+            + " the restore.%n",
         OperationObjects.takenAt(plan.snapshot()));
-    out.println("Pause Flux or Argo CD first, or they declare the upgrade again.");
+    out.println("Pause Flux or Argo CD first, or they will apply the upgrade again.");
   }
 
   private String order(UndoPlan plan, UpgradeFacts facts, OperationClient client) {
@@ -196,11 +199,13 @@ public final class UndoUpgrade implements Runnable {
       if (isRejected(restore, client) && run.revert(plan)) {
         throw new Failure(
             failure.text(),
-            "The specs are as before, so leave Git as it is. Remove the cause and repeat this command.");
+            "The specs were reverted, so make no edits in Git. Fix the cause and repeat"
+                + " this command.");
       }
       throw new Failure(
           failure.text(),
-          "The specs keep %s. Remove the cause and repeat this command, or declare the newer version again."
+          ("The specs still declare %s. Fix the cause and repeat this command, or set the newer"
+                  + " version again.")
               .formatted(plan.version()));
     }
     run.awaitGroups(plan);

@@ -126,7 +126,7 @@ public final class UpgradeCluster implements Runnable {
     } catch (Failure failure) {
       throw new Failure(
           failure.text(),
-          "A rollout that has begun continues. The same command goes on from there.");
+          "A rollout that has begun continues. Run the same command again to resume the upgrade.");
     }
     out.printf("Cluster %s/%s runs %s.%n", namespace, name, request.to());
   }
@@ -141,7 +141,7 @@ public final class UpgradeCluster implements Runnable {
         terminal.out().println();
       }
     } catch (Failure failure) {
-      terminal.out().printf("No pre-flight: %s%n%n", failure.getMessage());
+      terminal.out().printf("The pre-flight checks did not run: %s%n%n", failure.getMessage());
     }
   }
 

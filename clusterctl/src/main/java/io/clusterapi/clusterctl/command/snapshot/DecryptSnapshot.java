@@ -54,7 +54,7 @@ final class DecryptSnapshot implements Runnable {
     if (Files.exists(target) || !Files.isWritable(target.getParent())) {
       throw new Failure(
           "Cannot create " + output + ".",
-          "Name a new file with --output, in a folder that you may write.");
+          "Specify a new file in a writable directory with --output.");
     }
     String text = InputText.read("--keys", terminal.workingDirectory(), keys, terminal.in());
     try {
@@ -62,7 +62,7 @@ final class DecryptSnapshot implements Runnable {
     } catch (IOException e) {
       throw new Failure("Cannot decrypt %s: %s.".formatted(file, e.getMessage()), "");
     }
-    terminal.out().println("Wrote " + output + ". It holds the cluster's secrets in the clear.");
+    terminal.out().println("Wrote " + output + ". It contains the cluster's secrets unencrypted.");
   }
 
   /** Damage may show only at the end, so the file gets its name last. */

@@ -38,9 +38,9 @@ final class RestoreConsent {
   /** Says what becomes of the keys and the workers. */
   void explain(PrintWriter out) {
     if (originalUid == null) {
-      out.println("  Workers keep running. Those that joined since then must be replaced.");
+      out.println("  Workers keep running. Those that joined after the snapshot must be replaced.");
     } else {
-      out.printf("  It takes the place and the keys of the lost Cluster %s.%n", originalUid);
+      out.printf("  It replaces the lost Cluster %s, and takes over its certificates and keys.%n", originalUid);
       out.println("  Its workers are deleted without a drain, and new ones join.");
     }
     if (allowRetiredKeys) {

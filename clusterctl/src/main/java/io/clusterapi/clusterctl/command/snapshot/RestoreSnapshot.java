@@ -36,7 +36,8 @@ import picocli.CommandLine.Option;
 final class RestoreSnapshot implements Runnable {
   private static final String KIND = "EtcdRestore";
   private static final String BOOTS_DECLARED =
-      "  The new Machine boots the declared spec, even if that spec has never worked.";
+      "  The new Machine uses the control plane's current spec, even if that spec has"
+          + " never worked.";
 
   /** Marks a restore that was created with --take-over. */
   private static final String TAKES_OVER = "capi.clusterapi.io/takes-over";
@@ -172,7 +173,7 @@ final class RestoreSnapshot implements Runnable {
         StatusConditions.find(controlPlane, "Available").path("lastTransitionTime").asText();
     if (Instant.parse(since).isAfter(Receipts.finishedAt(restore))) {
       throw new Failure(
-          "%s has already ended, but the control plane is not available: %s"
+          "%s has already finished, but the control plane is not available: %s"
               .formatted(MovingObjects.key(restore), problem.get()),
           "Nothing has changed. " + AGAIN);
     }
@@ -185,7 +186,9 @@ final class RestoreSnapshot implements Runnable {
         "%s is running, from the snapshot %s.".formatted(MovingObjects.key(running), from);
     if (!isAsked(running)) {
       throw new Failure(
-          state, "Add --take-over to replace it, or omit the options that it lacks to follow it.");
+          state,
+              "Add --take-over to replace it, or omit the options that differ from it to watch"
+                  + " its progress.");
     }
     ObjectNode fields = running.objectNode();
     order.resume(
@@ -206,14 +209,14 @@ final class RestoreSnapshot implements Runnable {
     Instant taken = OperationObjects.takenAt(snapshot);
     PrintWriter out = terminal.out();
     out.printf(
-        "%s goes back to the snapshot %s.%n",
+        "%s will be restored from the snapshot %s.%n",
         MovingObjects.key(cluster), MovingObjects.name(snapshot));
     running.ifPresent(old -> out.printf("  It takes over from %s.%n", MovingObjects.key(old)));
-    out.println("  All its control-plane Machines are deleted. Its API is down meanwhile.");
+    out.println("  All its control-plane Machines will be deleted. Its API is down during the restore.");
     out.printf(
-        "  All that etcd stored after %s (%s ago) is lost.%n",
+        "  All data written to etcd after %s (%s ago) will be lost.%n",
         taken, Ages.of(Duration.between(taken, terminal.clock().instant())));
-    out.println("  If etcd still answers, a last snapshot saves its present state.");
+    out.println("  If etcd still responds, a final snapshot saves its current state.");
     if (declaredSpec) {
       out.println(BOOTS_DECLARED);
     }

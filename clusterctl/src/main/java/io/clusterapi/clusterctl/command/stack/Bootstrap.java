@@ -37,7 +37,7 @@ public final class Bootstrap implements Callable<Integer> {
     if (!Files.isRegularFile(launcher)) {
       throw new Failure(
           "bootstrap needs the whole package, and its script capi was not found.",
-          "Set CAPI_HOME to the folder of the unpacked package, or of a checkout.");
+          "Set CAPI_HOME to the directory of the unpacked package, or of a checkout.");
     }
     List<String> command = new ArrayList<>(List.of(launcher.toString()));
     command.addAll(spec.root().commandLine().getParseResult().expandedArgs());

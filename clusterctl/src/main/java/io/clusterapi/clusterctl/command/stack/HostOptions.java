@@ -36,7 +36,7 @@ public final class HostOptions {
   public Host connect(Terminal terminal) {
     if (timeoutSeconds < 1) {
       throw Text.failure(
-          "--wait-provider-timeout is " + timeoutSeconds + ".", "Give 1 second or more.");
+          "--wait-provider-timeout is " + timeoutSeconds + ".", "Specify 1 second or more.");
     }
     Kubeconfig found =
         Kubeconfig.read(

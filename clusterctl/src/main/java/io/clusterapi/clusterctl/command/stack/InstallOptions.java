@@ -102,10 +102,10 @@ public final class InstallOptions {
       throw Text.failure(
           "--target-namespace is %s, but the services run in capi-system only."
               .formatted(namespace),
-          "Leave the option out.");
+          "Omit the option.");
     }
     if (replicas != null && replicas < 1) {
-      throw Text.failure("--replicas is " + replicas + ".", "Give 1 or more.");
+      throw Text.failure("--replicas is " + replicas + ".", "Specify 1 or more.");
     }
     return ChoicesBuilder.builder(
             release.over(helm == null ? known : known.servingHelm(helm)).leaving(left))
@@ -136,7 +136,7 @@ public final class InstallOptions {
           Optional<String> wrong = Names.qualifiedName(key).or(() -> Names.labelValue(value));
           if (wrong.isPresent()) {
             throw Text.failure(
-                "--monitoring-label %s=%s is no label: %s.".formatted(key, value, wrong.get()),
+                "--monitoring-label %s=%s is not a valid label: %s.".formatted(key, value, wrong.get()),
                 "Correct the option.");
           }
         });

@@ -72,7 +72,7 @@ public final class ProviderOptions {
       String[] parts = given.split(":", 2);
       if (!parts[0].equals("cluster-api")) {
         throw Text.failure(
-            "--core names \"%s\", which is no provider.".formatted(parts[0]),
+            "--core names \"%s\", which is not a core provider.".formatted(parts[0]),
             "Choose from: cluster-api.");
       }
       requireOwnVersion("--core", parts[0], parts.length == 2 ? parts[1] : "");
@@ -114,7 +114,7 @@ public final class ProviderOptions {
       throw Text.failure(
           "%s asks for %s:%s, but all providers of this clusterctl are v%s."
               .formatted(option, name, version, Version.read()),
-          "Leave out the version, or use the clusterctl of that version.");
+          "Omit the version, or use the clusterctl of that version.");
     }
   }
 }

@@ -94,8 +94,9 @@ final class ReleaseOptions {
   private static void check(String key, String value) {
     if (!KEY.matcher(key).matches()) {
       throw Text.failure(
-          "--set names \"" + key + "\", which is no setting.",
-          "Use a key of docs/guide/configuration.md, such as capi.log.level. For an environment variable, use --env.");
+          "--set names \"" + key + "\", which is not a known setting.",
+          "Use a key from docs/guide/configuration.md, such as capi.log.level. For an"
+              + " environment variable, use --env.");
     }
     refuseSecret("--set " + key, SECRET_KEY.matcher(key).matches(), value);
   }
@@ -103,7 +104,7 @@ final class ReleaseOptions {
   private static void checkVariable(String name, String value) {
     if (!VARIABLE.matcher(name).matches()) {
       throw Text.failure(
-          "--env names \"" + name + "\", which is a setting or no name of a variable.",
+          "--env names \"" + name + "\", which is either a setting or not a valid environment variable name.",
           "Use a name such as HTTPS_PROXY. For a setting, use --set.");
     }
     refuseSecret("--env " + name, SECRET_VARIABLE.matcher(name).matches(), value);

@@ -61,7 +61,7 @@ public final class Republish implements Callable<Integer> {
     while (!state.path("finished").asBoolean()) {
       if (Duration.ofNanos(System.nanoTime() - began).toSeconds() >= timeoutSeconds) {
         throw new Failure(
-            "The services have not finished after %d s, and continue.".formatted(timeoutSeconds),
+            "The services have not finished after %d s, and are still republishing.".formatted(timeoutSeconds),
             "Follow them with clusterctl republish --status.");
       }
       Thread.sleep(POLL.toMillis());

@@ -88,7 +88,7 @@ public final class UpgradeStack {
       if (!contract.equals(CONTRACT)) {
         throw Text.failure(
             "--contract is %s, but this version implements %s.".formatted(contract, CONTRACT),
-            "Leave the option out.");
+            "Omit the option.");
       }
       providers.check();
       new Upgrader(host.connect(terminal))

@@ -37,7 +37,7 @@ class DescribeHistoryTest extends CommandTest {
         .hasToString(
             """
             error: There was no cluster demo in the namespace team at 2026-01-01T11:00:00.000Z.
-            It existed from T1 to T2, and since T4. The history is kept from T1.
+            It existed from T1 to T2, and since T4. The history goes back to T1.
             """);
   }
 
@@ -72,7 +72,7 @@ class DescribeHistoryTest extends CommandTest {
     assertThat(out)
         .hasToString(
             """
-            Cluster team/demo, since T3. The history is kept from T1, for at most 7d.
+            Cluster team/demo, since T3. The history goes back to T1, and is kept for at most 7d.
             Another cluster had this name from T1 to T2: see --uid a.
             There are earlier entries: raise --limit.
 

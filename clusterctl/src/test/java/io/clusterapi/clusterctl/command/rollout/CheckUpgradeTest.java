@@ -75,6 +75,6 @@ class CheckUpgradeTest extends CommandTest {
 
     assertThat(run("upgrade", "cluster", "demo", "--to=v1.34.2", "--dry-run", "--timeout=0"))
         .isZero();
-    assertThat(out.toString()).contains("No pre-flight: ");
+    assertThat(out.toString()).contains("The pre-flight checks did not run: ");
   }
 }

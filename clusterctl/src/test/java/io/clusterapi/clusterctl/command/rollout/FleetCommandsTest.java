@@ -105,7 +105,7 @@ class FleetCommandsTest extends CommandTest {
 
     rollout("status");
     assertThat(out.toString())
-        .containsPattern("r1 +0 +rotates credentials; change c1 waits behind it");
+        .containsPattern("r1 +0 +rotates credentials; change c1 is queued behind it");
     assertThat(rollout("release web")).isOne();
     assertThat(err.toString()).contains("add --change c1");
     assertThat(rollout("release shop --change old")).isOne();

@@ -47,7 +47,7 @@ class PlanTopologyTest extends CommandTest {
     assertThat(run("topology", "plan", "-f", "-", "--offline")).isOne();
     assertThat(err.toString()).contains("no Cluster, ClusterClass or template");
     assertThat(run("topology", "plan", "-f", "demo.yaml", "--offline", "-c", "other")).isOne();
-    assertThat(err.toString()).contains("no cluster other");
+    assertThat(err.toString()).contains("do not affect the cluster other");
   }
 
   private Path generate(String provider) {

@@ -44,7 +44,7 @@ class DecryptSnapshotTest extends CommandTest {
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     assertThat(server.requests).isEmpty();
     assertThat(decrypt(KEY)).isEqualTo(1);
-    assertThat(err.toString()).contains("Name a new file");
+    assertThat(err.toString()).contains("Specify a new file");
   }
 
   @Test

@@ -57,7 +57,7 @@ class SnapshotCommandsTest extends CommandTest {
                 .asText())
         .isEqualTo("main");
     assertThat(out.toString()).contains("verified: 3.0 MiB");
-    assertFails("exists already", "take", "web");
+    assertFails("already exists", "take", "web");
   }
 
   @Test
@@ -154,7 +154,7 @@ class SnapshotCommandsTest extends CommandTest {
     putSnapshots();
     assertFails("no verified snapshot broken", "restore", "web", "--yes", "--snapshot=broken");
     assertFails("Add --yes", "restore", "web");
-    assertThat(out.toString()).contains("2026-01-01T09:00:00Z (3h ago) is lost");
+    assertThat(out.toString()).contains("2026-01-01T09:00:00Z (3h ago) will be lost");
     assertThat(restoreAndType("y")).isEqualTo(1);
     assertThat(server.object(NEW_RESTORE)).isNull();
 

@@ -35,7 +35,7 @@ class InitWaitsTest extends HostClusterTest {
   void readyMeansThatKubectlFindsTheKinds() {
     server.aggregated = true;
     server.freshness = "Stale";
-    assertThat(fail(WAIT)).contains("the host's discovery");
+    assertThat(fail(WAIT)).contains("the host cluster's API discovery");
     server.freshness = "Current";
     ok("init --wait-providers");
   }
