@@ -6,7 +6,8 @@ import io.fabric8.generator.annotation.Nullable;
 /** The provider's own credentials. */
 public class AWSClusterControllerIdentitySpec {
   @JsonPropertyDescription(
-      "Namespaces whose clusters may use the identity; absent for none, empty for all.")
+      "Namespaces whose clusters may use this identity. If omitted, no namespace may use"
+          + " it; if empty, all namespaces may.")
   @Nullable
   public AllowedNamespaces allowedNamespaces;
 }

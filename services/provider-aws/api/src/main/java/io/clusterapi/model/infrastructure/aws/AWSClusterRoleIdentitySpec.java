@@ -10,15 +10,16 @@ import java.util.List;
 /** An IAM role to assume. */
 public class AWSClusterRoleIdentitySpec {
   @JsonPropertyDescription(
-      "Namespaces whose clusters may use the identity; absent for none, empty for all.")
+      "Namespaces whose clusters may use this identity. If omitted, no namespace may use"
+          + " it; if empty, all namespaces may.")
   @Nullable
   public AllowedNamespaces allowedNamespaces;
 
-  @JsonPropertyDescription("Role to assume.")
+  @JsonPropertyDescription("ARN of the IAM role to assume.")
   @Required
   public String roleARN;
 
-  @JsonPropertyDescription("Name of the session.")
+  @JsonPropertyDescription("Name of the role session.")
   public String sessionName;
 
   @JsonPropertyDescription("Duration of the session in seconds, 900 to 43200.")
@@ -35,6 +36,6 @@ public class AWSClusterRoleIdentitySpec {
   @JsonPropertyDescription("External ID that the role requires.")
   public String externalID;
 
-  @JsonPropertyDescription("Identity that assumes the role; the provider's own when absent.")
+  @JsonPropertyDescription("Identity that assumes the role. Default: the provider's own identity.")
   public AWSIdentityReference sourceIdentityRef;
 }

@@ -26,7 +26,7 @@ public class AWSClusterSpec {
       "Address of the API server; set from the load balancer. Immutable once set.")
   public ControlPlaneEndpoint controlPlaneEndpoint;
 
-  @JsonPropertyDescription("Further tags for every AWS resource that the provider creates.")
+  @JsonPropertyDescription("Additional tags for every AWS resource that the provider creates.")
   public Map<String, String> additionalTags;
 
   @JsonPropertyDescription("Load balancer of the API server.")
@@ -45,14 +45,14 @@ public class AWSClusterSpec {
   @JsonPropertyDescription("Operating system of the image to look up, such as ubuntu-24.04.")
   public String imageLookupBaseOS;
 
-  @JsonPropertyDescription("Host for SSH access into the network.")
+  @JsonPropertyDescription("Bastion host for SSH access to the VPC.")
   public Bastion bastion;
 
   @JsonPropertyDescription(
-      "Identity with which AWS is called. Default AWSClusterControllerIdentity default.")
+      "Identity used to call AWS. Default: the AWSClusterControllerIdentity named default.")
   public AWSIdentityReference identityRef;
 
-  @JsonPropertyDescription("Bucket for bootstrap data of the format ignition.")
+  @JsonPropertyDescription("S3 bucket for bootstrap data in Ignition format.")
   public S3Bucket s3Bucket;
 
   public static class ControlPlaneEndpoint {
@@ -71,7 +71,7 @@ public class AWSClusterSpec {
     @JsonPropertyDescription("Whether the bastion's security group has no rule for SSH.")
     public Boolean disableIngressRules;
 
-    @JsonPropertyDescription("Address ranges that may use SSH. Default all.")
+    @JsonPropertyDescription("CIDR blocks from which SSH is allowed. Default: all addresses.")
     public List<String> allowedCIDRBlocks;
 
     @JsonPropertyDescription("EC2 instance type.")

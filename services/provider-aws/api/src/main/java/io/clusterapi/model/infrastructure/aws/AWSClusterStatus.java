@@ -20,17 +20,17 @@ public class AWSClusterStatus {
   @JsonPropertyDescription("Availability zones for Machines, by name.")
   public Map<String, FailureDomainSpec> failureDomains;
 
-  @JsonPropertyDescription("The bastion.")
+  @JsonPropertyDescription("The bastion instance.")
   public Instance bastion;
 
   @JsonPropertyDescription("Conditions of the object, one for each type.")
   public List<V1Beta1Condition> conditions;
 
   public static class FailureDomainSpec {
-    @JsonPropertyDescription("Whether control plane Machines may run there.")
+    @JsonPropertyDescription("Whether control plane Machines may run in this zone.")
     public Boolean controlPlane;
 
-    @JsonPropertyDescription("Further attributes.")
+    @JsonPropertyDescription("Additional attributes.")
     public Map<String, String> attributes;
   }
 
@@ -57,7 +57,7 @@ public class AWSClusterStatus {
     @Required
     public String name;
 
-    @JsonPropertyDescription("Its rules.")
+    @JsonPropertyDescription("Ingress rules of the security group.")
     public List<IngressRule> ingressRule;
 
     @JsonPropertyDescription("Tags by key.")

@@ -17,18 +17,20 @@ public class AWSFargateProfileSpec {
   @Size(max = 100)
   public String profileName;
 
-  @JsonPropertyDescription("Private subnets of the Pods. Default: all of the cluster.")
+  @JsonPropertyDescription(
+      "Private subnets for the Pods. Default: all private subnets of the cluster.")
   @Size(max = 100)
   public List<String> subnetIDs;
 
-  @JsonPropertyDescription("Tags of the profile, besides those of the control plane.")
+  @JsonPropertyDescription("Tags of the profile, in addition to those of the control plane.")
   public Map<String, String> additionalTags;
 
   @JsonPropertyDescription(
-      "The existing IAM role that starts the Pods. Default: eks-fargate.cluster-api-provider-aws.sigs.k8s.io.")
+      "Name of the existing IAM Pod execution role. Default:"
+          + " eks-fargate.cluster-api-provider-aws.sigs.k8s.io.")
   public String roleName;
 
-  @JsonPropertyDescription("A Pod that matches one of them runs on Fargate.")
+  @JsonPropertyDescription("A Pod that matches any of these selectors runs on Fargate.")
   @Size(max = 5)
   public List<Selector> selectors;
 

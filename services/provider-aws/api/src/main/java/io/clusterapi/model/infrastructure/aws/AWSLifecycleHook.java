@@ -15,17 +15,18 @@ public class AWSLifecycleHook {
   @Pattern("^[A-Za-z0-9_/-]+$")
   public String name;
 
-  @JsonPropertyDescription("Whether the hook holds instances that start or instances that end.")
+  @JsonPropertyDescription("Whether the hook pauses launching or terminating instances.")
   @Required
   @OneOf({"autoscaling:EC2_INSTANCE_LAUNCHING", "autoscaling:EC2_INSTANCE_TERMINATING"})
   public String lifecycleTransition;
 
-  @JsonPropertyDescription("How long an instance waits for an answer, 30s to 2h. Default 1h.")
+  @JsonPropertyDescription(
+      "How long an instance waits for the hook to complete, 30s to 2h. Default 1h.")
   @Size(min = 1)
   @Format("duration")
   public String heartbeatTimeout;
 
-  @JsonPropertyDescription("The result if no answer comes. Default ABANDON.")
+  @JsonPropertyDescription("The result if the hook times out. Default ABANDON.")
   @OneOf({"CONTINUE", "ABANDON"})
   public String defaultResult;
 
@@ -33,7 +34,7 @@ public class AWSLifecycleHook {
   @Size(max = 255)
   public String notificationTargetARN;
 
-  @JsonPropertyDescription("The role with which AWS notifies the target.")
+  @JsonPropertyDescription("The IAM role that AWS uses to notify the target.")
   @Size(max = 255)
   public String roleARN;
 

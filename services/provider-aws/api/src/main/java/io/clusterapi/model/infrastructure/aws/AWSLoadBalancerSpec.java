@@ -19,7 +19,7 @@ public class AWSLoadBalancerSpec {
   @Pattern("^[A-Za-z0-9]([A-Za-z0-9]{0,31}|[-A-Za-z0-9]{0,30}[A-Za-z0-9])$")
   public String name;
 
-  @JsonPropertyDescription("Whether it is reachable from the internet. Immutable.")
+  @JsonPropertyDescription("Whether the load balancer is internet-facing or internal. Immutable.")
   @Default("internet-facing")
   @OneOf({"internet-facing", "internal"})
   public String scheme;
@@ -38,10 +38,10 @@ public class AWSLoadBalancerSpec {
   @JsonPropertyDescription("Health check of the targets.")
   public HealthCheck healthCheck;
 
-  @JsonPropertyDescription("IDs of further security groups.")
+  @JsonPropertyDescription("IDs of additional security groups.")
   public List<String> additionalSecurityGroups;
 
-  @JsonPropertyDescription("Further ports; not for classic load balancers.")
+  @JsonPropertyDescription("Additional listeners. Not supported for classic load balancers.")
   @ListMap("port")
   public List<AdditionalListener> additionalListeners;
 
@@ -65,7 +65,8 @@ public class AWSLoadBalancerSpec {
   @OneOf({"ipv4", "ipv6"})
   public String targetGroupIPType;
 
-  @JsonPropertyDescription("Whether its DNS name must resolve before the cluster is ready.")
+  @JsonPropertyDescription(
+      "Whether the load balancer's DNS name must resolve before the cluster is ready.")
   @OneOf({"None", "Enabled"})
   public String dnsResolutionCheck;
 
@@ -90,12 +91,12 @@ public class AWSLoadBalancerSpec {
   }
 
   public static class HealthCheck {
-    @JsonPropertyDescription("Seconds between two checks.")
+    @JsonPropertyDescription("Seconds between health checks.")
     @Min(5)
     @Max(300)
     public Long intervalSeconds;
 
-    @JsonPropertyDescription("Seconds until a check without answer fails.")
+    @JsonPropertyDescription("Timeout of a health check, in seconds.")
     @Min(2)
     @Max(120)
     public Long timeoutSeconds;
@@ -122,12 +123,12 @@ public class AWSLoadBalancerSpec {
     @JsonPropertyDescription("Path of an HTTP check.")
     public String path;
 
-    @JsonPropertyDescription("Seconds between two checks.")
+    @JsonPropertyDescription("Seconds between health checks.")
     @Min(5)
     @Max(300)
     public Long intervalSeconds;
 
-    @JsonPropertyDescription("Seconds until a check without answer fails.")
+    @JsonPropertyDescription("Timeout of a health check, in seconds.")
     @Min(2)
     @Max(120)
     public Long timeoutSeconds;

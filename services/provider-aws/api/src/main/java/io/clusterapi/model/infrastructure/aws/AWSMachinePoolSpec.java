@@ -16,19 +16,20 @@ import java.util.Optional;
 
 /** An Auto Scaling group and its launch template. */
 public class AWSMachinePoolSpec {
-  @JsonPropertyDescription("ARN of the group. The provider writes it.")
+  @JsonPropertyDescription("ARN of the Auto Scaling group; set by the provider.")
   public String providerID;
 
-  @JsonPropertyDescription("The providerIDs of the instances. The provider writes them.")
+  @JsonPropertyDescription("The providerIDs of the instances; set by the provider.")
   public List<String> providerIDList;
 
-  @JsonPropertyDescription("The fewest replicas.")
+  @JsonPropertyDescription("Minimum number of replicas.")
   @Default("1")
   @Min(0)
   @Max(MachinePoolSpec.MAX_REPLICAS)
   public Integer minSize;
 
-  @JsonPropertyDescription("The most replicas. A rollout may add its surge.")
+  @JsonPropertyDescription(
+      "Maximum number of replicas. Surge instances may exceed it during a rollout.")
   @Default("1")
   @Min(1)
   @Max(MachinePoolSpec.MAX_REPLICAS)
@@ -39,7 +40,7 @@ public class AWSMachinePoolSpec {
   @Size(max = 100)
   public List<String> availabilityZones;
 
-  @JsonPropertyDescription("The subnets to use in these zones. Default private.")
+  @JsonPropertyDescription("Type of the subnets to use in the availability zones. Default private.")
   @OneOf({"public", "private", "all"})
   public String availabilityZoneSubnetType;
 
@@ -49,7 +50,8 @@ public class AWSMachinePoolSpec {
   public List<AWSResourceReference> subnets;
 
   @JsonPropertyDescription(
-      "Tags of the group, the launch template and new instances, besides those of the AWSCluster.")
+      "Tags of the Auto Scaling group, the launch template and new instances, in addition"
+          + " to those of the AWSCluster.")
   public Map<String, String> additionalTags;
 
   @JsonPropertyDescription("Configuration of the instances. A change replaces them.")
@@ -66,20 +68,20 @@ public class AWSMachinePoolSpec {
   @Format("duration")
   public String defaultInstanceWarmup;
 
-  @JsonPropertyDescription("Limits of a rollout.")
+  @JsonPropertyDescription("Settings for the rolling replacement of instances.")
   public RefreshPreferences refreshPreferences;
 
-  @JsonPropertyDescription("Only false is supported.")
+  @JsonPropertyDescription("Capacity Rebalancing for spot instances. Only false is supported.")
   public Boolean capacityRebalance;
 
   @JsonPropertyDescription("Instance types and the share of spot instances, for new instances.")
   public MixedInstancesPolicy mixedInstancesPolicy;
 
-  @JsonPropertyDescription("Hooks that hold an instance when it starts or ends.")
+  @JsonPropertyDescription("Lifecycle hooks that pause an instance when it launches or terminates.")
   @Size(max = 50)
   public List<AWSLifecycleHook> lifecycleHooks;
 
-  @JsonPropertyDescription("Delivery of the bootstrap data to Ignition. Default: as user data.")
+  @JsonPropertyDescription("How Ignition receives the bootstrap data. Default: as user data.")
   public AWSMachineSpec.Ignition ignition;
 
   /** The seconds of a duration such as 1m30s; empty if the text is none. */
@@ -90,13 +92,14 @@ public class AWSMachinePoolSpec {
   }
 
   public static class LaunchTemplate {
-    @JsonPropertyDescription("Has no effect: the launch template has the name of the group.")
+    @JsonPropertyDescription(
+        "Has no effect: the launch template is named after the Auto Scaling group.")
     public String name;
 
     @JsonPropertyDescription("Name of the IAM instance profile.")
     public String iamInstanceProfile;
 
-    @JsonPropertyDescription("The image. Default: the newest image of the Kubernetes version.")
+    @JsonPropertyDescription("The AMI. Default: the newest image for the Kubernetes version.")
     public AWSMachineSpec.AMIReference ami;
 
     @JsonPropertyDescription("Pattern of the image's name, with {{.BaseOS}} and {{.K8sVersion}}.")
@@ -116,14 +119,14 @@ public class AWSMachinePoolSpec {
     @JsonPropertyDescription("The root volume.")
     public Volume rootVolume;
 
-    @JsonPropertyDescription("Further volumes.")
+    @JsonPropertyDescription("Additional volumes.")
     public List<Volume> nonRootVolumes;
 
     @JsonPropertyDescription(
         "Name of the SSH key; empty for none. Default: the key of the AWSCluster.")
     public String sshKeyName;
 
-    @JsonPropertyDescription("Further security groups, by ID.")
+    @JsonPropertyDescription("Additional security groups, by ID.")
     public List<AWSResourceReference> additionalSecurityGroups;
 
     @JsonPropertyDescription("Requests spot instances.")
@@ -132,15 +135,16 @@ public class AWSMachinePoolSpec {
     @JsonPropertyDescription("Options of the metadata service.")
     public InstanceMetadataOptions instanceMetadataOptions;
 
-    @JsonPropertyDescription("The form of the instances' host names.")
+    @JsonPropertyDescription("Hostname type and private DNS records of the instances.")
     public PrivateDNSName privateDnsName;
   }
 
   public static class RefreshPreferences {
-    @JsonPropertyDescription("True keeps outdated instances until their Machines are deleted.")
+    @JsonPropertyDescription(
+        "If true, outdated instances are not replaced until their Machines are deleted.")
     public Boolean disable;
 
-    @JsonPropertyDescription("Only Rolling exists.")
+    @JsonPropertyDescription("Rollout strategy. Only Rolling is supported.")
     @OneOf({"Rolling"})
     public String strategy;
 
@@ -148,13 +152,14 @@ public class AWSMachinePoolSpec {
     public Long instanceWarmup;
 
     @JsonPropertyDescription(
-        "The share of the replicas that stays available in a rollout. Default 100.")
+        "Percentage of the replicas that must stay available during a rollout. Default 100.")
     @Min(0)
     @Max(100)
     public Integer minHealthyPercentage;
 
     @JsonPropertyDescription(
-        "The most instances in a rollout, in percent of the replicas. Default: one more than the replicas.")
+        "Maximum number of instances during a rollout, as a percentage of the replicas."
+            + " Default: one more than the replicas.")
     @Min(100)
     @Max(200)
     public Integer maxHealthyPercentage;

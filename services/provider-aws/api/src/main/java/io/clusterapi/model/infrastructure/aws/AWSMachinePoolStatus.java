@@ -6,7 +6,7 @@ import java.util.List;
 
 /** Observed state of an Auto Scaling group. */
 public class AWSMachinePoolStatus {
-  @JsonPropertyDescription("The group exists.")
+  @JsonPropertyDescription("The Auto Scaling group exists.")
   public Boolean ready;
 
   @JsonPropertyDescription("Number of instances.")
@@ -15,7 +15,7 @@ public class AWSMachinePoolStatus {
   @JsonPropertyDescription("Conditions of the object, one for each type.")
   public List<V1Beta1Condition> conditions;
 
-  @JsonPropertyDescription("The instances of the group.")
+  @JsonPropertyDescription("The instances of the Auto Scaling group.")
   public List<InstanceStatus> instances;
 
   @JsonPropertyDescription("ID of the launch template.")
@@ -28,7 +28,7 @@ public class AWSMachinePoolStatus {
     @JsonPropertyDescription("ID of the instance.")
     public String instanceID;
 
-    @JsonPropertyDescription("Kubernetes version that it was started for.")
+    @JsonPropertyDescription("Kubernetes version with which the instance was launched.")
     public String version;
   }
 }

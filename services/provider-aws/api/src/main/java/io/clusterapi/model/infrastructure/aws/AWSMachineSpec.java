@@ -51,7 +51,7 @@ public class AWSMachineSpec {
   @JsonPropertyDescription("CPU features of the instance.")
   public CPUOptions cpuOptions;
 
-  @JsonPropertyDescription("Further tags for every AWS resource that the provider creates.")
+  @JsonPropertyDescription("Additional tags for every AWS resource that the provider creates.")
   public Map<String, String> additionalTags;
 
   @JsonPropertyDescription("Name of the instance profile.")
@@ -60,10 +60,10 @@ public class AWSMachineSpec {
   @JsonPropertyDescription("Whether the instance gets a public address.")
   public Boolean publicIP;
 
-  @JsonPropertyDescription("Pool that contains the public address.")
+  @JsonPropertyDescription("Elastic IP pool that provides the public address.")
   public ElasticIPPool elasticIpPool;
 
-  @JsonPropertyDescription("Further security groups.")
+  @JsonPropertyDescription("Additional security groups.")
   public List<AWSResourceReference> additionalSecurityGroups;
 
   @JsonPropertyDescription("Subnet of the instance; chosen by failure domain when absent.")
@@ -78,7 +78,7 @@ public class AWSMachineSpec {
   @JsonPropertyDescription("Disk with the operating system.")
   public Volume rootVolume;
 
-  @JsonPropertyDescription("Further disks.")
+  @JsonPropertyDescription("Additional volumes.")
   public List<Volume> nonRootVolumes;
 
   @JsonPropertyDescription("IDs of existing network interfaces to use; two at most.")
@@ -96,10 +96,10 @@ public class AWSMachineSpec {
   @JsonPropertyDescription("Whether user data is sent without gzip.")
   public Boolean uncompressedUserData;
 
-  @JsonPropertyDescription("Delivery of the bootstrap data to cloud-init.")
+  @JsonPropertyDescription("How cloud-init receives the bootstrap data.")
   public CloudInit cloudInit;
 
-  @JsonPropertyDescription("Delivery of the bootstrap data to ignition.")
+  @JsonPropertyDescription("How Ignition receives the bootstrap data.")
   public Ignition ignition;
 
   @JsonPropertyDescription("Run as a spot instance; on demand when absent.")
@@ -148,7 +148,7 @@ public class AWSMachineSpec {
     @JsonPropertyDescription("ID of the image; looked up when absent.")
     public String id;
 
-    @JsonPropertyDescription("Family of EKS images to look up in.")
+    @JsonPropertyDescription("Family of EKS-optimized images in which to look up the AMI.")
     @OneOf({"AmazonLinux", "AmazonLinuxGPU", "AmazonLinux2023", "AmazonLinux2023GPU"})
     public String eksLookupType;
   }
@@ -172,7 +172,7 @@ public class AWSMachineSpec {
   }
 
   public static class Ignition {
-    @JsonPropertyDescription("Version of the ignition format. Default 2.3.")
+    @JsonPropertyDescription("Version of the Ignition format. Default 2.3.")
     @OneOf({"2.3", "3.0", "3.1", "3.2", "3.3", "3.4"})
     public String version;
 
@@ -181,10 +181,10 @@ public class AWSMachineSpec {
     @OneOf({"ClusterObjectStore", "UnencryptedUserData"})
     public String storageType;
 
-    @JsonPropertyDescription("Proxy for ignition; from version 3.1 on.")
+    @JsonPropertyDescription("Proxy for Ignition. Requires Ignition version 3.1 or later.")
     public IgnitionProxy proxy;
 
-    @JsonPropertyDescription("Certificate authorities that ignition trusts.")
+    @JsonPropertyDescription("Certificate authorities that Ignition trusts.")
     public IgnitionTLS tls;
   }
 
@@ -195,10 +195,10 @@ public class AWSMachineSpec {
   }
 
   public static class IgnitionProxy {
-    @JsonPropertyDescription("Proxy for http.")
+    @JsonPropertyDescription("Proxy for HTTP requests.")
     public String httpProxy;
 
-    @JsonPropertyDescription("Proxy for https.")
+    @JsonPropertyDescription("Proxy for HTTPS requests.")
     public String httpsProxy;
 
     @JsonPropertyDescription("Hosts reached without proxy.")

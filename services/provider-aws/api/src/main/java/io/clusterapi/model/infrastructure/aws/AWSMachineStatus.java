@@ -7,7 +7,7 @@ import java.util.List;
 
 /** Observed state of an instance. */
 public class AWSMachineStatus {
-  @JsonPropertyDescription("The instance runs.")
+  @JsonPropertyDescription("The instance is running.")
   public Boolean ready;
 
   @JsonPropertyDescription("Whether AWS may interrupt the instance at any time.")
@@ -28,11 +28,11 @@ public class AWSMachineStatus {
   @JsonPropertyDescription("Conditions of the object, one for each type.")
   public List<V1Beta1Condition> conditions;
 
-  @JsonPropertyDescription("The dedicated host it runs on.")
+  @JsonPropertyDescription("The dedicated host on which the instance runs.")
   public DedicatedHostStatus dedicatedHost;
 
   public static class DedicatedHostStatus {
-    @JsonPropertyDescription("ID of the host.")
+    @JsonPropertyDescription("ID of the dedicated host.")
     public String id;
   }
 }

@@ -18,13 +18,13 @@ public class AWSManagedControlPlaneSpec {
   public String eksClusterName;
 
   @JsonPropertyDescription(
-      "Identity with which AWS is called. Default AWSClusterControllerIdentity default.")
+      "Identity used to call AWS. Default: the AWSClusterControllerIdentity named default.")
   public AWSIdentityReference identityRef;
 
   @JsonPropertyDescription("VPC, subnets and security groups.")
   public NetworkSpec network;
 
-  @JsonPropertyDescription("A further range of the VPC for Pods, with a subnet in each zone.")
+  @JsonPropertyDescription("Secondary CIDR block of the VPC for Pods, with a subnet in each zone.")
   public String secondaryCidrBlock;
 
   @JsonPropertyDescription("AWS region. Immutable.")
@@ -47,7 +47,8 @@ public class AWSManagedControlPlaneSpec {
   public String roleName;
 
   @JsonPropertyDescription(
-      "ARNs of further IAM policies. With them the provider makes the role. The setting capi.aws.role-policies must list them.")
+      "ARNs of additional IAM policies. If set, the provider creates the role. The"
+          + " policies must be listed in the setting capi.aws.role-policies.")
   @Size(max = 20)
   public List<String> roleAdditionalPolicies;
 
@@ -64,10 +65,10 @@ public class AWSManagedControlPlaneSpec {
   @JsonPropertyDescription("Encryption with a KMS key. Immutable once set.")
   public EncryptionConfig encryptionConfig;
 
-  @JsonPropertyDescription("Further tags for every AWS resource that the provider creates.")
+  @JsonPropertyDescription("Additional tags for every AWS resource that the provider creates.")
   public Map<String, String> additionalTags;
 
-  @JsonPropertyDescription("Further entries of the ConfigMap aws-auth.")
+  @JsonPropertyDescription("Additional entries for the aws-auth ConfigMap.")
   public IAMAuthenticatorConfig iamAuthenticatorConfig;
 
   @JsonPropertyDescription("The networks from which the API server can be reached.")
@@ -86,10 +87,10 @@ public class AWSManagedControlPlaneSpec {
   @JsonPropertyDescription("Operating system of the image to look up.")
   public String imageLookupBaseOS;
 
-  @JsonPropertyDescription("Host for SSH access into the network.")
+  @JsonPropertyDescription("Bastion host for SSH access to the VPC.")
   public AWSClusterSpec.Bastion bastion;
 
-  @JsonPropertyDescription("The program that gets tokens in the kubeconfig for users.")
+  @JsonPropertyDescription("The program that the user kubeconfig runs to get tokens.")
   @Default("iam-authenticator")
   @OneOf({"iam-authenticator", "aws-cli"})
   public String tokenMethod;
@@ -102,14 +103,15 @@ public class AWSManagedControlPlaneSpec {
   @Size(max = 50)
   public List<Addon> addons;
 
-  @JsonPropertyDescription("An OIDC issuer whose users may sign in to the cluster.")
+  @JsonPropertyDescription("An OIDC identity provider that authenticates users of the cluster.")
   public OIDCIdentityProviderConfig oidcIdentityProviderConfig;
 
   @JsonPropertyDescription("How IAM principals get access.")
   public AccessConfig accessConfig;
 
   @JsonPropertyDescription(
-      "IAM principals with access. They need the mode api or api_and_config_map.")
+      "IAM principals with access to the cluster. Requires the authentication mode api or"
+          + " api_and_config_map.")
   @Size(max = 200)
   public List<AccessEntry> accessEntries;
 
@@ -157,16 +159,16 @@ public class AWSManagedControlPlaneSpec {
     @JsonPropertyDescription("ARN or alias of the KMS key.")
     public String provider;
 
-    @JsonPropertyDescription("The encrypted resources. EKS takes only secrets.")
+    @JsonPropertyDescription("The resources to encrypt. EKS supports only secrets.")
     public List<String> resources;
   }
 
   public static class IAMAuthenticatorConfig {
-    @JsonPropertyDescription("Kubernetes users of IAM roles.")
+    @JsonPropertyDescription("Mappings from IAM roles to Kubernetes users.")
     @Size(max = 200)
     public List<RoleMapping> mapRoles;
 
-    @JsonPropertyDescription("Kubernetes users of IAM users.")
+    @JsonPropertyDescription("Mappings from IAM users to Kubernetes users.")
     @Size(max = 200)
     public List<UserMapping> mapUsers;
   }
@@ -207,7 +209,8 @@ public class AWSManagedControlPlaneSpec {
     @JsonProperty("public")
     public Boolean publicAccess;
 
-    @JsonPropertyDescription("The ranges that may use the public endpoint. Default all.")
+    @JsonPropertyDescription(
+        "CIDR blocks that may access the public endpoint. Default: all addresses.")
     public List<String> publicCIDRs;
 
     @JsonPropertyDescription("Whether the API server has addresses in the VPC. Default false.")
@@ -228,7 +231,8 @@ public class AWSManagedControlPlaneSpec {
     @JsonPropertyDescription("Settings of the add-on, as JSON or YAML.")
     public String configuration;
 
-    @JsonPropertyDescription("How EKS treats fields that somebody changed in the cluster.")
+    @JsonPropertyDescription(
+        "How EKS resolves conflicts with fields that were changed in the cluster.")
     @Default("overwrite")
     @OneOf({"overwrite", "none", "preserve"})
     public String conflictResolution;
@@ -236,7 +240,8 @@ public class AWSManagedControlPlaneSpec {
     @JsonPropertyDescription("IAM role of the add-on's service account.")
     public String serviceAccountRoleARN;
 
-    @JsonPropertyDescription("Whether its objects stay in the cluster when the add-on is deleted.")
+    @JsonPropertyDescription(
+        "Whether the add-on's objects stay in the cluster when the add-on is deleted.")
     public Boolean preserveOnDelete;
   }
 
@@ -270,7 +275,9 @@ public class AWSManagedControlPlaneSpec {
   }
 
   public static class AccessConfig {
-    @JsonPropertyDescription("The sources of access rights. It can only move towards api.")
+    @JsonPropertyDescription(
+        "Authentication mode. It can change only in the order config_map,"
+            + " api_and_config_map, api.")
     @Default("config_map")
     @OneOf({"config_map", "api_and_config_map", "api"})
     public String authenticationMode;
@@ -285,7 +292,7 @@ public class AWSManagedControlPlaneSpec {
     @Required
     public String principalARN;
 
-    @JsonPropertyDescription("Type of the entry.")
+    @JsonPropertyDescription("Type of the access entry.")
     @Default("standard")
     @OneOf({
       "standard",

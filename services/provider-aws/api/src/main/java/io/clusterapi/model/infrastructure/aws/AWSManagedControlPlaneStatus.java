@@ -21,7 +21,7 @@ public class AWSManagedControlPlaneStatus {
   @Default("true")
   public Boolean externalManagedControlPlane;
 
-  @JsonPropertyDescription("The Kubernetes version that runs, with v and a patch number.")
+  @JsonPropertyDescription("The running Kubernetes version, with the prefix v and a patch number.")
   public String version;
 
   @JsonPropertyDescription("The generation that this status describes.")
@@ -33,7 +33,7 @@ public class AWSManagedControlPlaneStatus {
   @JsonPropertyDescription("Availability zones for Machines, by name.")
   public Map<String, AWSClusterStatus.FailureDomainSpec> failureDomains;
 
-  @JsonPropertyDescription("The bastion.")
+  @JsonPropertyDescription("The bastion instance.")
   public Instance bastion;
 
   @JsonPropertyDescription("The OIDC provider in IAM.")
@@ -46,10 +46,10 @@ public class AWSManagedControlPlaneStatus {
   public List<V1Beta1Condition> conditions;
 
   public static class OIDCProvider {
-    @JsonPropertyDescription("ARN of the provider.")
+    @JsonPropertyDescription("ARN of the OIDC provider.")
     public String arn;
 
-    @JsonPropertyDescription("A trust policy for the roles of service accounts, to be filled in.")
+    @JsonPropertyDescription("Template of a trust policy for the IAM roles of ServiceAccounts.")
     public String trustPolicy;
   }
 
@@ -66,7 +66,7 @@ public class AWSManagedControlPlaneStatus {
     @JsonPropertyDescription("IAM role of the add-on's service account.")
     public String serviceAccountRoleARN;
 
-    @JsonPropertyDescription("State as EKS names it.")
+    @JsonPropertyDescription("State of the add-on, as reported by EKS.")
     public String status;
 
     @JsonPropertyDescription("Problems that EKS reports.")

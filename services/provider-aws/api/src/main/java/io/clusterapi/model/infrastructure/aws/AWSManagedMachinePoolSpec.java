@@ -24,7 +24,8 @@ public class AWSManagedMachinePoolSpec {
   @Size(max = 100)
   public List<String> availabilityZones;
 
-  @JsonPropertyDescription("The subnets to use in these zones. Default private. Immutable.")
+  @JsonPropertyDescription(
+      "Type of the subnets to use in the availability zones. Default private. Immutable.")
   @OneOf({"public", "private", "all"})
   public String availabilityZoneSubnetType;
 
@@ -33,7 +34,7 @@ public class AWSManagedMachinePoolSpec {
   public List<String> subnetIDs;
 
   @JsonPropertyDescription(
-      "Tags of the node group and the launch template, besides those of the control plane.")
+      "Tags of the node group and the launch template, in addition to those of the control plane.")
   public Map<String, String> additionalTags;
 
   @JsonPropertyDescription(
@@ -41,7 +42,8 @@ public class AWSManagedMachinePoolSpec {
   public String roleName;
 
   @JsonPropertyDescription(
-      "ARNs of further IAM policies. With them the provider makes the role. The setting capi.aws.role-policies must list them.")
+      "ARNs of additional IAM policies. If set, the provider creates the role. The"
+          + " policies must be listed in the setting capi.aws.role-policies.")
   @Size(max = 20)
   public List<String> roleAdditionalPolicies;
 
@@ -51,7 +53,7 @@ public class AWSManagedMachinePoolSpec {
   public String amiVersion;
 
   @JsonPropertyDescription(
-      "Family of the image. Default: the choice of EKS for the version. Immutable.")
+      "Family of the image. Default: chosen by EKS for the Kubernetes version. Immutable.")
   @OneOf({
     "AL2_x86_64",
     "AL2_x86_64_GPU",
@@ -78,24 +80,26 @@ public class AWSManagedMachinePoolSpec {
   @Size(max = 50)
   public List<Taint> taints;
 
-  @JsonPropertyDescription("Size of the root volume in GiB; excludes awsLaunchTemplate. Immutable.")
+  @JsonPropertyDescription(
+      "Size of the root volume in GiB. Cannot be set with awsLaunchTemplate. Immutable.")
   @Min(1)
   public Integer diskSize;
 
   @JsonPropertyDescription(
-      "Type of the instances; excludes awsLaunchTemplate. Default t3.medium. Immutable.")
+      "Type of the instances. Cannot be set with awsLaunchTemplate. Default t3.medium. Immutable.")
   public String instanceType;
 
-  @JsonPropertyDescription("Limits of the replicas.")
+  @JsonPropertyDescription("Minimum and maximum number of replicas.")
   public Scaling scaling;
 
-  @JsonPropertyDescription("SSH access to the instances; excludes awsLaunchTemplate. Immutable.")
+  @JsonPropertyDescription(
+      "SSH access to the instances. Cannot be set with awsLaunchTemplate. Immutable.")
   public RemoteAccess remoteAccess;
 
-  @JsonPropertyDescription("The providerIDs of the instances. The provider writes them.")
+  @JsonPropertyDescription("The providerIDs of the instances; set by the provider.")
   public List<String> providerIDList;
 
-  @JsonPropertyDescription("Whether the instances use spare capacity. Immutable.")
+  @JsonPropertyDescription("Whether the instances are on-demand or spot instances. Immutable.")
   @Default("onDemand")
   @OneOf({"onDemand", "spot"})
   public String capacityType;
@@ -107,11 +111,11 @@ public class AWSManagedMachinePoolSpec {
       "Configuration of the instances. A change replaces them. It cannot be added or removed later.")
   public AWSMachinePoolSpec.LaunchTemplate awsLaunchTemplate;
 
-  @JsonPropertyDescription("Repair of Nodes by EKS.")
+  @JsonPropertyDescription("Automatic Node repair by EKS.")
   public NodeRepairConfig nodeRepairConfig;
 
   public static class Taint {
-    @JsonPropertyDescription("Effect on Pods that do not tolerate it.")
+    @JsonPropertyDescription("Effect on Pods that do not tolerate the taint.")
     @Required
     @OneOf({"no-schedule", "no-execute", "prefer-no-schedule"})
     public String effect;
@@ -128,12 +132,13 @@ public class AWSManagedMachinePoolSpec {
   }
 
   public static class Scaling {
-    @JsonPropertyDescription("The fewest replicas. Default 0.")
+    @JsonPropertyDescription("Minimum number of replicas. Default 0.")
     @Min(0)
     @Max(MachinePoolSpec.MAX_REPLICAS)
     public Integer minSize;
 
-    @JsonPropertyDescription("The most replicas. Default: it follows the replicas.")
+    @JsonPropertyDescription(
+        "Maximum number of replicas. Default: follows the MachinePool's replica count.")
     @Min(1)
     @Max(MachinePoolSpec.MAX_REPLICAS)
     public Integer maxSize;
@@ -148,18 +153,19 @@ public class AWSManagedMachinePoolSpec {
     @Size(max = 50)
     public List<String> sourceSecurityGroups;
 
-    @JsonPropertyDescription("Whether everybody may connect.")
+    @JsonPropertyDescription("Whether SSH is allowed from any address.")
     @JsonProperty("public")
     public Boolean isPublic;
   }
 
   public static class UpdateConfig {
-    @JsonPropertyDescription("As a number; excludes maxUnavailablePercentage.")
+    @JsonPropertyDescription(
+        "Maximum number of unavailable Nodes. Cannot be set with maxUnavailablePercentage.")
     @Min(1)
     @Max(100)
     public Integer maxUnavailable;
 
-    @JsonPropertyDescription("In percent of the Nodes.")
+    @JsonPropertyDescription("Maximum percentage of unavailable Nodes.")
     @Min(1)
     @Max(100)
     public Integer maxUnavailablePercentage;

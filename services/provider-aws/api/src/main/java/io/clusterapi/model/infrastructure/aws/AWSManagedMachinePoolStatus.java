@@ -6,7 +6,7 @@ import java.util.List;
 
 /** Observed state of an EKS node group. */
 public class AWSManagedMachinePoolStatus {
-  @JsonPropertyDescription("EKS has made the node group.")
+  @JsonPropertyDescription("EKS has created the node group.")
   public Boolean ready;
 
   @JsonPropertyDescription("Number of instances.")

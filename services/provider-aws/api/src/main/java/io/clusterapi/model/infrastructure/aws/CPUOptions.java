@@ -7,7 +7,7 @@ import io.clusterapi.model.schema.OneOf;
 /** CPU features of an instance. */
 @MinProperties(1)
 public class CPUOptions {
-  @JsonPropertyDescription("Whether memory is encrypted against the host.")
+  @JsonPropertyDescription("Whether the instance's memory is encrypted (confidential computing).")
   @OneOf({"Disabled", "AMDEncryptedVirtualizationNestedPaging"})
   public String confidentialCompute;
 

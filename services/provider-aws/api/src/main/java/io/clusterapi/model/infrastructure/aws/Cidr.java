@@ -17,7 +17,7 @@ public record Cidr(int address, int prefix) {
   public static Cidr parse(String text) {
     String[] parts = text.split("[./]", -1);
     if (parts.length != 5) {
-      throw new IllegalArgumentException("wanted an IPv4 range like 10.0.0.0/16, found " + text);
+      throw new IllegalArgumentException("expected an IPv4 range like 10.0.0.0/16, found " + text);
     }
     try {
       int address = 0;
@@ -34,7 +34,7 @@ public record Cidr(int address, int prefix) {
       }
       return new Cidr(address & mask(prefix), prefix);
     } catch (NumberFormatException e) {
-      throw new IllegalArgumentException("wanted an IPv4 range like 10.0.0.0/16, found " + text);
+      throw new IllegalArgumentException("expected an IPv4 range like 10.0.0.0/16, found " + text);
     }
   }
 
@@ -48,7 +48,7 @@ public record Cidr(int address, int prefix) {
     int inner = innerPrefix(count);
     if (inner > SMALLEST) {
       throw new IllegalArgumentException(
-          "%s is too small to be cut into %d subnets: AWS requires at least /%d for each"
+          "%s is too small to split into %d subnets: AWS requires at least /%d for each"
               .formatted(this, count, SMALLEST));
     }
     List<Cidr> blocks = new ArrayList<>();

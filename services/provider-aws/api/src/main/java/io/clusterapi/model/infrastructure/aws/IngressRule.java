@@ -16,11 +16,11 @@ public class IngressRule {
   @OneOf({"-1", "4", "tcp", "udp", "icmp", "58", "50"})
   public String protocol;
 
-  @JsonPropertyDescription("First port.")
+  @JsonPropertyDescription("First port of the range.")
   @Required
   public Long fromPort;
 
-  @JsonPropertyDescription("Last port.")
+  @JsonPropertyDescription("Last port of the range.")
   @Required
   public Long toPort;
 
@@ -30,10 +30,11 @@ public class IngressRule {
   @JsonPropertyDescription("IPv6 ranges that the rule allows.")
   public List<String> ipv6CidrBlocks;
 
-  @JsonPropertyDescription("Security groups that the rule allows; excludes ranges.")
+  @JsonPropertyDescription("Security groups that the rule allows. Cannot be set with CIDR blocks.")
   public List<String> sourceSecurityGroupIds;
 
-  @JsonPropertyDescription("Roles of security groups that the rule allows; excludes ranges.")
+  @JsonPropertyDescription(
+      "Roles of security groups that the rule allows. Cannot be set with CIDR blocks.")
   public List<
           @OneOf({"bastion", "node", "controlplane", "apiserver-lb", "lb", "node-eks-additional"})
           String>

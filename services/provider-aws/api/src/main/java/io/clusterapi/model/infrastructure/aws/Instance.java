@@ -21,7 +21,7 @@ public class Instance {
   @JsonPropertyDescription("EC2 instance type.")
   public String type;
 
-  @JsonPropertyDescription("Subnet it is in.")
+  @JsonPropertyDescription("Subnet of the instance.")
   public String subnetId;
 
   @JsonPropertyDescription("Machine image of the instance.")
@@ -30,16 +30,16 @@ public class Instance {
   @JsonPropertyDescription("Name of the EC2 key pair; empty for none.")
   public String sshKeyName;
 
-  @JsonPropertyDescription("Its security groups.")
+  @JsonPropertyDescription("Security groups of the instance.")
   public List<String> securityGroupIds;
 
-  @JsonPropertyDescription("Its user data, in base64.")
+  @JsonPropertyDescription("User data of the instance, in base64.")
   public String userData;
 
-  @JsonPropertyDescription("Its instance profile.")
+  @JsonPropertyDescription("IAM instance profile of the instance.")
   public String iamProfile;
 
-  @JsonPropertyDescription("Its addresses.")
+  @JsonPropertyDescription("Addresses of the instance.")
   public List<MachineAddress> addresses;
 
   @JsonPropertyDescription("Private IPv4 address.")
@@ -54,13 +54,13 @@ public class Instance {
   @JsonPropertyDescription("Whether the instance has enhanced networking.")
   public Boolean enaSupport;
 
-  @JsonPropertyDescription("Whether it is optimized for EBS.")
+  @JsonPropertyDescription("Whether the instance is EBS-optimized.")
   public Boolean ebsOptimized;
 
   @JsonPropertyDescription("Disk with the operating system.")
   public Volume rootVolume;
 
-  @JsonPropertyDescription("Further disks.")
+  @JsonPropertyDescription("Additional volumes.")
   public List<Volume> nonRootVolumes;
 
   @JsonPropertyDescription("IDs of existing network interfaces to use; two at most.")
@@ -92,7 +92,7 @@ public class Instance {
   @JsonPropertyDescription("Whether other accounts may use the same hardware.")
   public String tenancy;
 
-  @JsonPropertyDescription("Its disks.")
+  @JsonPropertyDescription("Volumes of the instance.")
   public List<String> volumeIDs;
 
   @JsonPropertyDescription("Access to the instance metadata service.")
@@ -101,7 +101,7 @@ public class Instance {
   @JsonPropertyDescription("Private DNS names of the instance.")
   public PrivateDNSName privateDnsName;
 
-  @JsonPropertyDescription("Whether it gets a public address on launch.")
+  @JsonPropertyDescription("Whether the instance gets a public address on launch.")
   public Boolean publicIPOnLaunch;
 
   @JsonPropertyDescription("Capacity reservation to launch into.")

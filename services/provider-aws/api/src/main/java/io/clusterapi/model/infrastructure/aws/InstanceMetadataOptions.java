@@ -8,17 +8,17 @@ import io.fabric8.generator.annotation.Min;
 
 /** Access to the instance metadata service. */
 public class InstanceMetadataOptions {
-  @JsonPropertyDescription("Whether the service is enabled.")
+  @JsonPropertyDescription("Whether the instance metadata service is enabled.")
   @Default("enabled")
   @OneOf({"enabled", "disabled"})
   public String httpEndpoint;
 
-  @JsonPropertyDescription("Whether the service answers over IPv6.")
+  @JsonPropertyDescription("Whether the metadata service is reachable over IPv6.")
   @Default("disabled")
   @OneOf({"enabled", "disabled"})
   public String httpProtocolIpv6;
 
-  @JsonPropertyDescription("How many network hops an answer may take, 1 to 64.")
+  @JsonPropertyDescription("Hop limit for responses of the metadata service, 1 to 64.")
   @Default("1")
   @Min(1)
   @Max(64)
@@ -29,7 +29,7 @@ public class InstanceMetadataOptions {
   @OneOf({"optional", "required"})
   public String httpTokens;
 
-  @JsonPropertyDescription("Whether the service shows the instance's tags.")
+  @JsonPropertyDescription("Whether the metadata service exposes the instance's tags.")
   @Default("disabled")
   @OneOf({"enabled", "disabled"})
   public String instanceMetadataTags;

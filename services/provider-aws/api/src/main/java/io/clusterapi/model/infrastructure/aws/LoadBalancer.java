@@ -18,7 +18,7 @@ public class LoadBalancer {
   @JsonPropertyDescription("DNS name.")
   public String dnsName;
 
-  @JsonPropertyDescription("Whether it is reachable from the internet.")
+  @JsonPropertyDescription("Whether the load balancer is internet-facing or internal.")
   public String scheme;
 
   @JsonPropertyDescription("Availability zones of the load balancer.")
@@ -27,7 +27,7 @@ public class LoadBalancer {
   @JsonPropertyDescription("Subnets of the load balancer.")
   public List<String> subnetIds;
 
-  @JsonPropertyDescription("Its security groups.")
+  @JsonPropertyDescription("Security groups of the load balancer.")
   public List<String> securityGroupIds;
 
   @JsonPropertyDescription("Listeners of a classic load balancer.")
@@ -73,7 +73,7 @@ public class LoadBalancer {
     @Required
     public Long port;
 
-    @JsonPropertyDescription("Protocol towards the instance.")
+    @JsonPropertyDescription("Protocol used to connect to the instance.")
     @Required
     public String instanceProtocol;
 
@@ -87,11 +87,11 @@ public class LoadBalancer {
     @Required
     public String target;
 
-    @JsonPropertyDescription("Nanoseconds between two checks.")
+    @JsonPropertyDescription("Nanoseconds between health checks.")
     @Required
     public Long interval;
 
-    @JsonPropertyDescription("Nanoseconds until a check without answer fails.")
+    @JsonPropertyDescription("Timeout of a health check, in nanoseconds.")
     @Required
     public Long timeout;
 
@@ -154,10 +154,10 @@ public class LoadBalancer {
     @JsonPropertyDescription("Port.")
     public String port;
 
-    @JsonPropertyDescription("Seconds between two checks.")
+    @JsonPropertyDescription("Seconds between health checks.")
     public Long intervalSeconds;
 
-    @JsonPropertyDescription("Seconds until a check without answer fails.")
+    @JsonPropertyDescription("Timeout of a health check, in seconds.")
     public Long timeoutSeconds;
 
     @JsonPropertyDescription("Consecutive successful checks that make a target healthy.")

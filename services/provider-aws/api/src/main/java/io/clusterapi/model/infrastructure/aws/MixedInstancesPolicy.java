@@ -13,7 +13,8 @@ public class MixedInstancesPolicy {
   @JsonPropertyDescription("The shares of on-demand and spot instances.")
   public InstancesDistribution instancesDistribution;
 
-  @JsonPropertyDescription("Types that replace the launch template's, the preferred type first.")
+  @JsonPropertyDescription(
+      "Instance types that override the launch template's type, in order of preference.")
   @Size(max = 40)
   public List<Overrides> overrides;
 
@@ -35,7 +36,8 @@ public class MixedInstancesPolicy {
     @Min(0)
     public Integer onDemandBaseCapacity;
 
-    @JsonPropertyDescription("The share of further instances that run on demand. Default 100.")
+    @JsonPropertyDescription(
+        "Percentage of on-demand instances above the base capacity. Default 100.")
     @Min(0)
     @Max(100)
     public Integer onDemandPercentageAboveBaseCapacity;

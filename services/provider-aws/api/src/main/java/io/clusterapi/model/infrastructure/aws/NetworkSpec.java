@@ -29,19 +29,19 @@ public class NetworkSpec {
   @ListMap("id")
   public List<SubnetSpec> subnets;
 
-  @JsonPropertyDescription("Rules that the network plug-in needs.")
+  @JsonPropertyDescription("Security group rules that the CNI plugin needs.")
   public CNISpec cni;
 
   @JsonPropertyDescription("Existing security groups to use, by role.")
   public Map<String, String> securityGroupOverrides;
 
-  @JsonPropertyDescription("Further rules of the control plane's security group.")
+  @JsonPropertyDescription("Additional ingress rules for the control plane's security group.")
   public List<IngressRule> additionalControlPlaneIngressRules;
 
-  @JsonPropertyDescription("Further rules of the nodes' security group.")
+  @JsonPropertyDescription("Additional ingress rules for the nodes' security group.")
   public List<IngressRule> additionalNodeIngressRules;
 
-  @JsonPropertyDescription("Address ranges that may use NodePorts.")
+  @JsonPropertyDescription("CIDR blocks that may access NodePorts.")
   public List<String> nodePortIngressRuleCidrBlocks;
 
   public static class VPCSpec {
@@ -52,10 +52,11 @@ public class NetworkSpec {
     @JsonPropertyDescription("IPv4 range in CIDR notation.")
     public String cidrBlock;
 
-    @JsonPropertyDescription("Further ranges of the VPC.")
+    @JsonPropertyDescription("Secondary CIDR blocks of the VPC.")
     public List<VpcCidrBlock> secondaryCidrBlocks;
 
-    @JsonPropertyDescription("Pool that provides the range; excludes cidrBlock.")
+    @JsonPropertyDescription(
+        "IPAM pool that provides the CIDR block. Cannot be set with cidrBlock.")
     public IPAMPool ipamPool;
 
     @JsonPropertyDescription("IPv6 settings. If set, the network is dual stack.")
@@ -78,7 +79,8 @@ public class NetworkSpec {
     @Min(1)
     public Integer availabilityZoneUsageLimit;
 
-    @JsonPropertyDescription("How zones are chosen if the region has more.")
+    @JsonPropertyDescription(
+        "How zones are chosen if the region has more than availabilityZoneUsageLimit.")
     @Default("Ordered")
     @OneOf({"Ordered", "Random"})
     public String availabilityZoneSelection;
@@ -94,7 +96,7 @@ public class NetworkSpec {
     @JsonPropertyDescription("Pool that provides public addresses.")
     public ElasticIPPool elasticIpPool;
 
-    @JsonPropertyDescription("Which subnets get the larger ranges.")
+    @JsonPropertyDescription("Whether private or public subnets get the larger CIDR blocks.")
     @Default("PreferPrivate")
     @OneOf({"PreferPrivate", "PreferPublic"})
     public String subnetSchema;
@@ -123,7 +125,7 @@ public class NetworkSpec {
     @JsonPropertyDescription("Whether the subnet has IPv6 addresses.")
     public Boolean isIpv6;
 
-    @JsonPropertyDescription("ID of its route table.")
+    @JsonPropertyDescription("ID of the subnet's route table.")
     public String routeTableId;
 
     @JsonPropertyDescription("ID of the subnet's NAT gateway.")
@@ -132,7 +134,7 @@ public class NetworkSpec {
     @JsonPropertyDescription("Tags by key.")
     public Map<String, String> tags;
 
-    @JsonPropertyDescription("Type of its zone.")
+    @JsonPropertyDescription("Type of the subnet's zone.")
     @OneOf({"availability-zone", "local-zone", "wavelength-zone"})
     public String zoneType;
 
@@ -144,13 +146,13 @@ public class NetworkSpec {
     @JsonPropertyDescription("IPv6 range in CIDR notation.")
     public String cidrBlock;
 
-    @JsonPropertyDescription("Pool with your own addresses.")
+    @JsonPropertyDescription("ID of your own IPv6 address pool (BYOIP).")
     public String poolId;
 
     @JsonPropertyDescription("ID of the egress-only internet gateway.")
     public String egressOnlyInternetGatewayId;
 
-    @JsonPropertyDescription("Pool that provides the range.")
+    @JsonPropertyDescription("IPAM pool that provides the CIDR block.")
     public IPAMPool ipamPool;
   }
 
@@ -173,7 +175,8 @@ public class NetworkSpec {
   }
 
   public static class CNISpec {
-    @JsonPropertyDescription("Rules between the nodes; those of Calico when absent.")
+    @JsonPropertyDescription(
+        "Ingress rules for traffic between nodes. Default: the rules for Calico.")
     public List<CNIIngressRule> cniIngressRules;
   }
 
@@ -186,11 +189,11 @@ public class NetworkSpec {
     @Required
     public String protocol;
 
-    @JsonPropertyDescription("First port.")
+    @JsonPropertyDescription("First port of the range.")
     @Required
     public Long fromPort;
 
-    @JsonPropertyDescription("Last port.")
+    @JsonPropertyDescription("Last port of the range.")
     @Required
     public Long toPort;
   }

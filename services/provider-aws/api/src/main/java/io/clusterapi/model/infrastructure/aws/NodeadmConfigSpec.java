@@ -41,15 +41,17 @@ public class NodeadmConfigSpec {
   public List<List<String>> mounts;
 
   public static class Kubelet {
-    @JsonPropertyDescription("Fields of a KubeletConfiguration, which nodeadm merges with its own.")
+    @JsonPropertyDescription(
+        "Fields of a KubeletConfiguration, which nodeadm merges with its defaults.")
     public JsonNode config;
 
-    @JsonPropertyDescription("Further arguments of the kubelet.")
+    @JsonPropertyDescription("Additional kubelet arguments.")
     public List<String> flags;
   }
 
   public static class Containerd {
-    @JsonPropertyDescription("TOML that nodeadm merges with its own.")
+    @JsonPropertyDescription(
+        "containerd configuration in TOML, which nodeadm merges with its defaults.")
     public String config;
 
     @JsonPropertyDescription("The OCI runtime specification from which containers start.")

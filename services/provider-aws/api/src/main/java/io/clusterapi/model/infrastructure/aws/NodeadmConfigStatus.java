@@ -9,7 +9,7 @@ public class NodeadmConfigStatus {
   @JsonPropertyDescription("The bootstrap data exists.")
   public Boolean ready;
 
-  @JsonPropertyDescription("The same fact in the newer contract.")
+  @JsonPropertyDescription("Initialization status, as defined by the Cluster API v1beta2 contract.")
   public Initialization initialization;
 
   @JsonPropertyDescription("Secret with the bootstrap data.")

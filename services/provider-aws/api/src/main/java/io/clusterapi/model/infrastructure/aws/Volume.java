@@ -23,7 +23,7 @@ public class Volume {
   @JsonPropertyDescription("Throughput in MiB/s; gp3 only.")
   public Long throughput;
 
-  @JsonPropertyDescription("Whether it is encrypted.")
+  @JsonPropertyDescription("Whether the volume is encrypted.")
   public Boolean encrypted;
 
   @JsonPropertyDescription("KMS key; the account's default when absent.")

@@ -31,7 +31,8 @@ final class AWSBalancerPlacementRules {
 
   void find(Findings found) {
     if (!found.text(balancer + "loadBalancerType").equals("nlb")) {
-      found.refuse("needs loadBalancerType nlb: set that, or leave it out", listenersField);
+      found.refuse(
+          "needs loadBalancerType nlb: set that type, or remove this field", listenersField);
     }
     if (found.at(listenersField).size() > MOST_LISTENERS
         || found.at(subnetsField).size() > MOST_SUBNETS) {
@@ -55,7 +56,7 @@ final class AWSBalancerPlacementRules {
                 found.add(
                     subnetsField,
                     id,
-                    "the new VPC has no subnet %s: name an id of spec.network.subnets"
+                    "the new VPC has no subnet %s: use an id from spec.network.subnets"
                         .formatted(id.asText())));
   }
 
@@ -68,28 +69,28 @@ final class AWSBalancerPlacementRules {
       found.add(
           field + "port",
           listener.path("port"),
-          "the Kubernetes API has this port: choose another");
+          "the Kubernetes API already uses this port: choose another");
     }
     JsonNode checked = Trees.at(listener, "healthCheck.port");
     if (!checked.asText("").matches("|traffic-port|[1-9][0-9]{0,4}")) {
       found.add(
           field + "healthCheck.port",
           checked,
-          "wanted a port or traffic-port, found " + checked.asText());
+          "expected a port or traffic-port, found " + checked.asText());
     }
     if (!Trees.text(listener, "healthCheck.path").isEmpty()
         && !Trees.text(listener, "healthCheck.protocol").startsWith("HTTP")) {
       found.add(
           field + "healthCheck.path",
           Trees.at(listener, "healthCheck.path"),
-          "needs the protocol HTTP or HTTPS: set one, or leave the path out");
+          "requires the health check protocol HTTP or HTTPS: set one, or remove the path");
     }
     if (listener.path("targetGroupIPType").asText().equals("ipv6")
         && !found.at(VPC + "ipv6").isObject()) {
       found.add(
           field + "targetGroupIPType",
           listener.path("targetGroupIPType"),
-          "ipv6 needs spec.network.vpc.ipv6: leave it out");
+          "ipv6 needs spec.network.vpc.ipv6: remove targetGroupIPType");
     }
   }
 
@@ -105,7 +106,8 @@ final class AWSBalancerPlacementRules {
         && !subnets.valueStream().map(id -> identifier(old, id)).toList().containsAll(used)) {
       problems.forbidden(
           "spec." + subnetsField,
-          "the load balancer is in %s: keep these, and add only subnets of further zones"
+          ("the load balancer already uses the subnets %s: keep them, and add only subnets"
+              + " in other zones")
               .formatted(used));
     }
     for (JsonNode earlier : Trees.at(old, "spec." + listenersField)) {

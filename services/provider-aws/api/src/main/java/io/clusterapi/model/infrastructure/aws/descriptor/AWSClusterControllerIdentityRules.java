@@ -19,7 +19,8 @@ final class AWSClusterControllerIdentityRules implements Rules {
   public void validate(ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
     String name = object.path("metadata").path("name").asText();
     if (!name.equals("default")) {
-      problems.invalid("metadata.name", name, "there is only one, and it is named default");
+      problems.invalid("metadata.name", name,
+          "must be default, because only one AWSClusterControllerIdentity can exist");
     }
     IdentityRules.checkAllowedNamespaces(object.path("spec"), problems);
     if (existing.isPresent() && !existing.get().path("spec").equals(object.path("spec"))) {

@@ -69,9 +69,10 @@ public final class AWSClusterLimits {
     if (!found.isFilled(VPC + "id")) {
       return List.of();
     }
-    String kept = "the existing VPC %s is not changed: ".formatted(found.text(VPC + "id"));
+    String kept =
+        "the provider does not modify the existing VPC %s: ".formatted(found.text(VPC + "id"));
     found.refuse(
-        kept + "add the range yourself, and leave the field out",
+        kept + "add the CIDR block in AWS, and remove this field",
         "secondaryCidrBlock",
         VPC + "secondaryCidrBlocks");
     if (found.at(VPC + "emptyRoutesDefaultVPCSecurityGroup").asBoolean()) {
@@ -87,7 +88,8 @@ public final class AWSClusterLimits {
                   found.add(
                       rules + "[].natGatewaysIPsSource",
                       value,
-                      "the NAT gateways of an existing network are not known: name their addresses in cidrBlocks"));
+                      "the provider does not know the NAT gateways of an existing VPC: add"
+                          + " their addresses to cidrBlocks"));
     }
     return found.list();
   }
@@ -99,16 +101,21 @@ public final class AWSClusterLimits {
     JsonNode after = Trees.at(object, "spec.network.vpc");
     if (!eks && before.has("ipv6") != after.has("ipv6")) {
       problems.forbidden(
-          path + "ipv6", "the VPC exists and keeps its IP families: create another cluster");
+          path + "ipv6",
+              "the IP families cannot change after the VPC is created: create another cluster");
     }
     String closed = "emptyRoutesDefaultVPCSecurityGroup";
     if (before.path(closed).asBoolean() && !after.path(closed).asBoolean()) {
       problems.forbidden(
-          path + closed, "the provider does not restore the rules of the default group: keep true");
+          path + closed,
+              "must remain true, because the provider cannot restore the rules of the"
+                  + " default security group");
     }
     String names = "privateDnsHostnameTypeOnLaunch";
     if (before.path(names).asText().equals("resource-name") && !after.has(names)) {
-      problems.forbidden(path + names, "the subnets would keep resource-name: set ip-name");
+      problems.forbidden(path + names,
+          "removing this field would not change the subnets from resource-name: set it to"
+              + " ip-name instead");
     }
   }
 
@@ -173,7 +180,7 @@ public final class AWSClusterLimits {
       found.add(
           "network.subnets[%s].%s".formatted(subnet.path("id").asText(), field),
           subnet.path(field),
-          "local and Wavelength zones are not supported: name a subnet of an availability zone");
+          "local and Wavelength zones are not supported: use a subnet in an availability zone");
     }
   }
 
@@ -181,10 +188,12 @@ public final class AWSClusterLimits {
     String region = found.text("region");
     String partition = Partitions.of(region);
     if (region.isEmpty()) {
-      found.add("region", "wanted the name of an AWS region, for example eu-central-1, found none");
+      found.add("region",
+          "expected the name of an AWS region, for example eu-central-1, found none");
     } else if (!found.text("partition").equals(partition)) {
       found.refuse(
-          "the region %s is in the partition %s, found %s: set that or leave it out"
+          ("the region %s is in the partition %s, found %s: correct the partition, or"
+              + " remove this field")
               .formatted(region, partition, found.text("partition")),
           "partition");
     }
@@ -193,20 +202,20 @@ public final class AWSClusterLimits {
   private static void loadBalancer(Findings found, String balancer) {
     boolean network = found.text(balancer + "loadBalancerType").equals("nlb");
     if (network && found.text(balancer + "name").startsWith("internal-")) {
-      found.add(balancer + "name", "AWS refuses names that begin with internal-: choose another");
+      found.add(balancer + "name", "AWS rejects names that begin with internal-: choose another");
     }
     List<String> checks =
         network ? List.of("HTTP", "HTTPS", "TCP") : List.of("HTTP", "HTTPS", "SSL", "TCP");
     String check = found.text(balancer + "healthCheckProtocol");
     if (!checks.contains(check)) {
       found.refuse(
-          "wanted one of %s for %s, found %s"
+          "expected one of %s for %s, found %s"
               .formatted(String.join(", ", checks), network ? "nlb" : "classic", check),
           balancer + "healthCheckProtocol");
     }
     if (network && !Partitions.networkBalancersTakeGroups(found.text("region"))) {
       found.refuse(
-          "network load balancers in %s have no security groups: leave it out"
+          "network load balancers in %s do not support security groups: remove this field"
               .formatted(found.text("region")),
           balancer + "ingressRules",
           balancer + "additionalSecurityGroups");
@@ -241,7 +250,7 @@ public final class AWSClusterLimits {
                   found.add(
                       rules + "[].sourceSecurityGroupRoles",
                       role,
-                      "the cluster has no group %s, only %s"
+                      "the cluster has no security group with the role %s; its roles are %s"
                           .formatted(role.asText(), String.join(", ", roles))));
     }
   }
@@ -251,7 +260,7 @@ public final class AWSClusterLimits {
     found.refuse(chosen, VPC + "ipv6.cidrBlock", VPC + "ipv6.poolId");
     found.refuseObjects(chosen, VPC + "ipv6.ipamPool");
     found.refuse(
-        "your own groups need an existing VPC: set spec.network.vpc.id",
+        "existing security groups require an existing VPC: set spec.network.vpc.id",
         "network.securityGroupOverrides");
   }
 }

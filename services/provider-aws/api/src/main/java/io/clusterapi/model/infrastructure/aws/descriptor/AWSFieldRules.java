@@ -31,18 +31,18 @@ final class AWSFieldRules {
         problems.invalid(
             path,
             key,
-            "a key of a tag must be 1 to "
+            "a tag key must be 1 to "
                 + TAG_KEY_LENGTH
                 + " letters, digits, spaces and any of _ . : / = + - @");
       }
       if (key.startsWith("aws:")) {
-        problems.invalid(path, key, "keys of tags beginning with aws: are kept for AWS");
+        problems.invalid(path, key, "tag keys that begin with aws: are reserved for AWS");
       }
       if (value.length() > TAG_VALUE_LENGTH || !TAG.matcher(value).matches()) {
         problems.invalid(
             path + "[" + key + "]",
             value,
-            "a value of a tag must be at most "
+            "a tag value must be at most "
                 + TAG_VALUE_LENGTH
                 + " letters, digits, spaces and any of _ . : / = + - @");
       }
@@ -63,9 +63,11 @@ final class AWSFieldRules {
       String at = path + "[" + i + "]";
       if (rule.path("natGatewaysIPsSource").asBoolean() && (ranges || groups)) {
         problems.forbidden(
-            at, "natGatewaysIPsSource cannot be used together with ranges or security groups");
+            at,
+                "natGatewaysIPsSource cannot be used together with CIDR blocks or source"
+                    + " security groups");
       } else if (ranges && groups) {
-        problems.forbidden(at, "ranges and security groups cannot be used together");
+        problems.forbidden(at, "CIDR blocks and source security groups cannot be used together");
       }
       Cidrs.checkAll(rule.path("cidrBlocks"), at + ".cidrBlocks", problems);
       Cidrs.checkAll(rule.path("ipv6CidrBlocks"), at + ".ipv6CidrBlocks", problems);
@@ -80,7 +82,7 @@ final class AWSFieldRules {
     if (named != pool.has("publicIpv4PoolFallbackOrder")) {
       problems.required(
           path + (named ? ".publicIpv4PoolFallbackOrder" : ".publicIpv4Pool"),
-          "publicIpv4Pool and publicIpv4PoolFallbackOrder come together");
+          "publicIpv4Pool and publicIpv4PoolFallbackOrder must be set together");
     }
     if (named && !pool.path("publicIpv4Pool").asText().startsWith(POOL)) {
       problems.invalid(

@@ -32,7 +32,9 @@ final class AWSIgnitionRules {
       }
       return;
     }
-    String rule = "instances need a profile to read the bucket, unless presignedURLDuration is set";
+    String rule =
+        "instances need an instance profile to read the bucket, unless"
+            + " presignedURLDuration is set";
     if (bucket.path("controlPlaneIAMInstanceProfile").asText().isEmpty()) {
       problems.required(path + ".controlPlaneIAMInstanceProfile", rule);
     }
@@ -57,13 +59,15 @@ final class AWSIgnitionRules {
       } else if (ignition.has(field)
           && ignition.path("storageType").asText().equals("UnencryptedUserData")) {
         problems.forbidden(
-            at, "applies to fetching from the bucket; UnencryptedUserData fetches nothing");
+            at,
+                "cannot be set with storageType UnencryptedUserData, because it applies"
+                    + " only to downloads from the S3 bucket");
       }
     }
     for (String field : List.of("httpProxy", "httpsProxy")) {
       JsonNode url = ignition.path("proxy").path(field);
       if (url.isTextual() && !url.asText().matches("https?://\\S+")) {
-        problems.forbidden(path + ".ignition.proxy." + field, "must be a URL of http or https");
+        problems.forbidden(path + ".ignition.proxy." + field, "must be an http or https URL");
       }
     }
     JsonNode authorities = ignition.at("/tls/certificateAuthorities");

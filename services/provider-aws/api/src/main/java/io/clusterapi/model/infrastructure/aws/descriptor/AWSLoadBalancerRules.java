@@ -51,21 +51,21 @@ final class AWSLoadBalancerRules {
     String at = path + ".secondaryControlPlaneLoadBalancer";
     String name = secondary.path("name").asText("");
     if (name.isEmpty()) {
-      problems.required(at + ".name", "the second load balancer needs another name");
+      problems.required(at + ".name", "the secondary load balancer needs its own name");
     } else if (name.equals(primary.path("name").asText(""))) {
-      problems.invalid(at + ".name", name, "must not be the name of controlPlaneLoadBalancer");
+      problems.invalid(at + ".name", name, "must differ from the name of controlPlaneLoadBalancer");
     }
     if (secondary.path("scheme").equals(primary.path("scheme"))) {
       problems.invalid(
           at + ".scheme",
           secondary.path("scheme"),
-          "must not be the scheme of controlPlaneLoadBalancer");
+          "must differ from the scheme of controlPlaneLoadBalancer");
     }
     if (!secondary.path("loadBalancerType").asText().equals("nlb")) {
       problems.invalid(
           at + ".loadBalancerType",
           secondary.path("loadBalancerType"),
-          "must be nlb for the second load balancer");
+          "must be nlb for the secondary load balancer");
     }
     AWSFieldRules.ingressRules(secondary.path("ingressRules"), at + ".ingressRules", problems);
   }

@@ -35,7 +35,8 @@ public final class AWSMachineLimits {
     boolean group = found.isFilled("placementGroupName");
     if (!group && found.at("placementGroupPartition").asLong() != 0) {
       found.add(
-          "placementGroupPartition", "needs a group: set placementGroupName too in a new template");
+          "placementGroupPartition",
+              "requires a placement group: set placementGroupName too in a new template");
     }
     if (group && found.isFilled("hostID")) {
       found.add(

@@ -43,7 +43,8 @@ final class AWSMachinePoolRules implements Rules {
     if (object.at("/spec/capacityRebalance").asBoolean()) {
       problems.forbidden(
           "spec.capacityRebalance",
-          "not supported, because AWS would end instances without a drain; leave it out");
+          "not supported, because AWS would terminate instances without draining their"
+              + " Nodes; leave it out");
     }
     refuseFilters(object, TEMPLATE + ".additionalSecurityGroups", problems);
   }
@@ -143,7 +144,7 @@ final class AWSMachinePoolRules implements Rules {
       if (target == Trees.text(hook, "roleARN").isEmpty()) {
         problems.required(
             at + (target ? "roleARN" : "notificationTargetARN"),
-            "notificationTargetARN and roleARN come together");
+            "notificationTargetARN and roleARN must be set together");
       }
       String timeout = Trees.text(hook, "heartbeatTimeout");
       if (isDuration(timeout)

@@ -43,7 +43,8 @@ final class AWSMachineRules implements Rules {
         old -> {
           for (String path : ChangedPaths.between(old.path("spec"), object.path("spec"), "spec")) {
             if (!ChangedPaths.isIn(MUTABLE, path)) {
-              problems.forbidden(path, "cannot be modified; an instance is replaced, not changed");
+              problems.forbidden(path,
+                  "cannot be modified; replace the Machine to change its instance");
             }
           }
           if (!Trees.text(old, "spec.instanceID").isEmpty()) {
@@ -55,7 +56,7 @@ final class AWSMachineRules implements Rules {
 
   /** Only the launch reads these fields. A write may still spell out their defaults. */
   private static void keepLaunch(ObjectNode object, ObjectNode old, Problems problems) {
-    String advice = "the instance is launched; use a new template";
+    String advice = "the instance is already launched; use a new template";
     for (String record : List.of("ARecord", "AAAARecord")) {
       String path = "spec.privateDnsName.enableResourceNameDns" + record;
       if (Trees.at(old, path).asBoolean() != Trees.at(object, path).asBoolean()) {

@@ -31,7 +31,8 @@ final class AWSMachineSpecRules {
       String at = path + ".nonRootVolumes[" + i + "]";
       volume(volumes.get(i), at, problems);
       if (volumes.get(i).path("deviceName").asText().isEmpty()) {
-        problems.required(at + ".deviceName", "only the root volume goes without");
+        problems.required(at + ".deviceName",
+            "must be set for every volume except the root volume");
       }
     }
     AWSFieldRules.elasticIpPool(spec.path("elasticIpPool"), path + ".elasticIpPool", problems);
@@ -50,7 +51,8 @@ final class AWSMachineSpecRules {
       return;
     }
     String why =
-        "with enabled, EC2 starts no instance, because the cluster's tag keys have a slash; set it to disabled";
+        "EC2 cannot launch instances while this is enabled, because the cluster's tag keys"
+            + " contain a slash; set it to disabled";
     if (existing.filter(old -> Trees.text(old, path).equals("enabled")).isPresent()) {
       problems.warn(path + ": " + why);
     } else {
@@ -73,7 +75,7 @@ final class AWSMachineSpecRules {
     if (prefix != count) {
       problems.required(
           path + (prefix ? ".secretCount" : ".secretPrefix"),
-          "secretPrefix and secretCount come together");
+          "secretPrefix and secretCount must be set together");
     }
     if (cloudInit.path("insecureSkipSecretsManager").asBoolean()) {
       for (String field : new String[] {"secretPrefix", "secretCount", "secureSecretsBackend"}) {
@@ -89,12 +91,12 @@ final class AWSMachineSpecRules {
   private static void volume(JsonNode volume, String path, Problems problems) {
     String type = volume.path("type").asText();
     if (PROVISIONED_IOPS.contains(type) && volume.path("iops").asLong() == 0) {
-      problems.required(path + ".iops", "a volume of type " + type + " needs it");
+      problems.required(path + ".iops", "must be set for a volume of type " + type);
     }
     JsonNode throughput = volume.path("throughput");
     if (throughput.isIntegralNumber()) {
       if (!type.equals("gp3")) {
-        problems.forbidden(path + ".throughput", "only volumes of type gp3 have it");
+        problems.forbidden(path + ".throughput", "can only be set for volumes of type gp3");
       } else if (throughput.asLong() < 125 || throughput.asLong() > 2000) {
         problems.invalid(path + ".throughput", throughput, "must be 125 to 2000 MiB/s");
       }

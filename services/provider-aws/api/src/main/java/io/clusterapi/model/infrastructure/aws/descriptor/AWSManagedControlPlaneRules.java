@@ -83,12 +83,14 @@ final class AWSManagedControlPlaneRules implements Rules {
     keepUsersOfNodes(object, old, problems);
     if (!Trees.at(object, CNI_RULES).equals(Trees.at(old, CNI_RULES))) {
       problems.warn(
-          CNI_RULES + " has no effect: the security group of EKS admits all traffic between nodes");
+          CNI_RULES + " has no effect: the EKS security group allows all traffic between nodes");
     }
     EksMemberRules.refuseFirstPolicy(object, old, problems);
     if (modeRank(object) < modeRank(old)) {
       problems.invalid(
-          MODE, Trees.at(object, MODE), "EKS cannot go back from " + Trees.text(old, MODE));
+          MODE,
+          Trees.at(object, MODE),
+          "EKS cannot change the authentication mode back from " + Trees.text(old, MODE));
     }
     Optional<EksVersion> before = EksVersion.parse(Trees.text(old, "spec.version"));
     Optional<EksVersion> after = EksVersion.parse(Trees.text(object, "spec.version"));
@@ -100,7 +102,7 @@ final class AWSManagedControlPlaneRules implements Rules {
       problems.invalid(
           "spec.version",
           Trees.at(object, "spec.version"),
-          "EKS cannot go back from " + running.get());
+          "EKS does not support a downgrade from " + running.get());
     }
   }
 
@@ -112,11 +114,14 @@ final class AWSManagedControlPlaneRules implements Rules {
     }
     if (Trees.at(old, "spec.logging").valueStream().anyMatch(log -> log.asBoolean())
         && !object.path("spec").has("logging")) {
-      problems.forbidden("spec.logging", "EKS would keep its logs on: set each log to false first");
+      problems.forbidden("spec.logging",
+          "removing this field would not disable the logs in EKS: set each log to false first");
     }
     if (Trees.text(old, "spec.upgradePolicy").equals("standard")
         && !object.path("spec").has("upgradePolicy")) {
-      problems.forbidden("spec.upgradePolicy", "EKS would keep standard: set extended first");
+      problems.forbidden("spec.upgradePolicy",
+          "removing this field would not change the policy from standard in EKS: set it to"
+              + " extended first");
     }
   }
 
@@ -151,7 +156,7 @@ final class AWSManagedControlPlaneRules implements Rules {
                             || !before.path(field).equals(entry.path(field)))) {
           problems.forbidden(
               "spec.accessEntries[%d].%s".formatted(i, field),
-              "EKS chooses it for the type %s: leave it out".formatted(type));
+              "EKS sets this field for access entries of type %s: remove it".formatted(type));
         }
       }
     }

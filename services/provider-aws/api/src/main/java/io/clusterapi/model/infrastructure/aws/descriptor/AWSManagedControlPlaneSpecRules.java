@@ -17,7 +17,7 @@ final class AWSManagedControlPlaneSpecRules {
   private static final Pattern NAME = Pattern.compile("[0-9A-Za-z][A-Za-z0-9_-]*");
   private static final Pattern PRINCIPAL =
       Pattern.compile("arn:[a-z-]+:iam::[0-9]{12}:(role|user)/[!-~]+");
-  private static final String NO_ROLES = "create the role and name it in roleName";
+  private static final String NO_ROLES = "create the IAM role yourself and set roleName";
 
   /** The fields that are refused, with the remedy. */
   private static final Map<String, String> UNSUPPORTED =
@@ -28,9 +28,9 @@ final class AWSManagedControlPlaneSpecRules {
               "rolePermissionsBoundary",
               NO_ROLES,
               "network.additionalNodeIngressRules",
-              "use additionalControlPlaneIngressRules, which EKS nodes get",
+              "use additionalControlPlaneIngressRules, which also apply to EKS nodes",
               "network.nodePortIngressRuleCidrBlocks",
-              "use additionalControlPlaneIngressRules, which EKS nodes get"));
+              "use additionalControlPlaneIngressRules, which also apply to EKS nodes"));
 
   private AWSManagedControlPlaneSpecRules() {}
 
@@ -63,7 +63,8 @@ final class AWSManagedControlPlaneSpecRules {
           path + ".network.vpc.availabilityZoneUsageLimit", zones, "EKS needs at least 2 zones");
     }
     if (spec.has("encryptionConfig") && Trees.text(spec, "encryptionConfig.provider").isEmpty()) {
-      problems.required(path + ".encryptionConfig.provider", "name the KMS key");
+      problems.required(path + ".encryptionConfig.provider",
+          "must be the ARN or alias of a KMS key");
     }
     if (Trees.at(spec, "encryptionConfig.resources")
         .valueStream()
@@ -87,7 +88,8 @@ final class AWSManagedControlPlaneSpecRules {
     }
     Stream.of("identityProviderConfigName", "clientId")
         .filter(field -> Trees.text(config, field).isEmpty())
-        .forEach(field -> problems.required(path + "." + field, "EKS needs it for an issuer"));
+        .forEach(field -> problems.required(path + "." + field,
+            "must be set for an OIDC identity provider"));
     String url = Trees.text(config, "issuerUrl");
     if (!url.startsWith("https://")) {
       problems.invalid(path + ".issuerUrl", url, "must begin with https://");
@@ -133,7 +135,8 @@ final class AWSManagedControlPlaneSpecRules {
         && spec.path("accessEntries").isEmpty()) {
       problems.forbidden(
           path + ".accessConfig.bootstrapClusterCreatorAdminPermissions",
-          "false would lock the provider out: give its identity an entry in accessEntries");
+          "false would lock the provider out of the cluster: add the provider's IAM"
+              + " identity to accessEntries");
     }
     if (mode.equals("config_map") && !spec.path("accessEntries").isEmpty()) {
       problems.forbidden(
@@ -144,7 +147,7 @@ final class AWSManagedControlPlaneSpecRules {
         && spec.path("iamAuthenticatorConfig").valueStream().anyMatch(list -> !list.isEmpty())) {
       problems.forbidden(
           path + ".iamAuthenticatorConfig",
-          "EKS ignores aws-auth in the mode api: use accessEntries");
+          "EKS ignores the aws-auth ConfigMap when authenticationMode is api: use accessEntries");
     }
     Set<String> principals = new HashSet<>();
     for (int i = 0; i < spec.path("accessEntries").size(); i++) {
@@ -168,14 +171,15 @@ final class AWSManagedControlPlaneSpecRules {
           .filter(field -> !entry.path(field).isEmpty())
           .forEach(
               field ->
-                  problems.forbidden(path + "." + field, "cannot be set for the type " + type));
+                  problems.forbidden(path + "." + field,
+                      "cannot be set for an access entry of type " + type));
     }
     for (int i = 0; i < entry.path("accessPolicies").size(); i++) {
       JsonNode scope = entry.path("accessPolicies").get(i).path("accessScope");
       if (scope.path("type").asText().equals("namespace") && scope.path("namespaces").isEmpty()) {
         problems.required(
             path + ".accessPolicies[" + i + "].accessScope.namespaces",
-            "must be set for the type namespace");
+            "must be set when the scope's type is namespace");
       }
     }
   }

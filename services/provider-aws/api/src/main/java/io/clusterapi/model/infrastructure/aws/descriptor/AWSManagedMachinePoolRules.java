@@ -36,7 +36,7 @@ final class AWSManagedMachinePoolRules implements Rules {
   public void refuseUnsupported(ObjectNode object, Problems problems) {
     EksMemberRules.refuseRoleSettings(object, problems);
     if (Trees.text(object, "spec.amiType").startsWith("WINDOWS")) {
-      problems.forbidden("spec.amiType", "Windows is not supported; choose a type of Linux");
+      problems.forbidden("spec.amiType", "Windows is not supported; choose a Linux AMI type");
     }
     EksMemberRules.refuse(
         object,
@@ -60,7 +60,7 @@ final class AWSManagedMachinePoolRules implements Rules {
     EksMemberRules.refuse(
         object,
         inTemplate("iamInstanceProfile"),
-        "EKS makes the instance profile; set roleName",
+        "EKS creates the instance profile; set roleName",
         problems);
     EksMemberRules.refuse(
         object,
@@ -98,7 +98,7 @@ final class AWSManagedMachinePoolRules implements Rules {
       problems.invalid(
           "spec.updateConfig",
           spec.path("updateConfig"),
-          "must have one of maxUnavailable and maxUnavailablePercentage");
+          "must have exactly one of maxUnavailable and maxUnavailablePercentage");
     }
     if (spec.at("/remoteAccess/public").asBoolean()
         && !spec.at("/remoteAccess/sourceSecurityGroups").isEmpty()) {

@@ -20,7 +20,7 @@ final class AWSSubnetRules {
   private static final String RANGES = VPC + "secondaryCidrBlocks";
   private static final String POD_RANGE = "secondaryCidrBlock";
   private static final String LIMIT = VPC + "availabilityZoneUsageLimit";
-  private static final String USABLE = "wanted an IPv4 range from /16 to /28, found ";
+  private static final String USABLE = "expected an IPv4 range from /16 to /28, found ";
   private static final List<Cidr> POD_RANGES =
       List.of(Cidr.parse("100.64.0.0/10"), Cidr.parse("198.19.0.0/16"));
 
@@ -80,7 +80,8 @@ final class AWSSubnetRules {
     if (subnets.isEmpty() && primary.get().prefix() > SMALLEST_DIVIDED) {
       found.add(
           VPC + "cidrBlock",
-          "%s is too small for the default subnets: take at least a /%d, or declare spec.network.subnets"
+          ("%s is too small for the default subnets: use a /%d or larger range, or declare"
+              + " spec.network.subnets")
               .formatted(text, SMALLEST_DIVIDED));
     }
     List<Cidr> ranges = new ArrayList<>(List.of(primary.get()));
@@ -111,7 +112,7 @@ final class AWSSubnetRules {
         Cidr.usable(text).filter(one -> POD_RANGES.stream().anyMatch(all -> all.contains(one)));
     if (range.isEmpty()) {
       found.add(
-          POD_RANGE, "wanted a /16 to /28 within 100.64.0.0/10 or 198.19.0.0/16, found " + text);
+          POD_RANGE, "expected a /16 to /28 within 100.64.0.0/10 or 198.19.0.0/16, found " + text);
       return;
     }
     if (!found.isFilled(RANGES)) {
@@ -126,7 +127,7 @@ final class AWSSubnetRules {
     if (zones > 0 && !range.get().canSplit(zones)) {
       found.add(
           POD_RANGE,
-          "%s is too small for a subnet in each of %d zones: take a larger range"
+          "%s is too small for a subnet in each of %d zones: use a larger range"
               .formatted(text, zones));
     }
   }
@@ -167,12 +168,12 @@ final class AWSSubnetRules {
         found.add(
             subnet.field(".availabilityZone"),
             zone,
-            "wanted the zone of the new subnet, found none");
+            "expected the availability zone of the new subnet, found none");
       } else if (!open.contains(subnet.zone())) {
         found.add(
             subnet.field(".availabilityZone"),
             zone,
-            "%s has no public subnet for its NAT gateway: declare one".formatted(subnet.zone()));
+            "%s has no public subnet for its NAT gateway: add one".formatted(subnet.zone()));
       } else if (subnet.isPublic() && subnet.isForPods()) {
         found.add(subnet.field(".isPublic"), zone, "a subnet for Pods must be private");
       }
@@ -188,7 +189,7 @@ final class AWSSubnetRules {
     if (!range.equals(primaryRange(Trees.text(spec, VPC + "cidrBlock")))) {
       problems.forbidden(
           "spec." + VPC + "cidrBlock",
-          "the VPC exists with %s: keep that, and add ranges to spec.%s".formatted(range, RANGES));
+          "the VPC was created with %s: keep that value, and add ranges to spec.%s".formatted(range, RANGES));
     }
     List<Subnet> before = subnets(Trees.at(old, SUBNETS));
     List<Subnet> after = subnets(Trees.at(spec, SUBNETS));
@@ -196,7 +197,8 @@ final class AWSSubnetRules {
         && Trees.at(spec, LIMIT).asInt(3) != Trees.at(old, LIMIT).asInt(3)) {
       problems.forbidden(
           "spec." + LIMIT,
-          "the zones are chosen: keep the value, and add the subnets of a new zone to spec."
+          "cannot change after the zones are selected: keep the value, and add subnets for"
+              + " a new zone to spec."
               + SUBNETS);
     }
     if (after.size() > MOST_SUBNETS) {
@@ -216,7 +218,7 @@ final class AWSSubnetRules {
     if (same.isEmpty() && !isListedAgain(range, after, spec)) {
       problems.forbidden(
           "spec." + made.field(""),
-          "the subnet exists with %s, and cannot be removed or get another range: keep it"
+          "the subnet exists with %s and cannot be removed or change its range: keep it"
               .formatted(range));
     }
     same.filter(

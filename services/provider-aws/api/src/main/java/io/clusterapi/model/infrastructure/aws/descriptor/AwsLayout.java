@@ -19,7 +19,8 @@ final class AwsLayout implements UpstreamLayout {
       if (machine.at("/spec/cloudInit/secretCount").asInt() > 0) {
         objects.refuse(
             machine,
-            "has spec.cloudInit.secretCount, so AWS still stores its bootstrap data.\nLet upstream delete that.");
+            "has spec.cloudInit.secretCount, so AWS still stores its bootstrap data.\nWait"
+                + " until upstream Cluster API has deleted that data.");
       }
     }
   }
@@ -47,7 +48,7 @@ final class AwsLayout implements UpstreamLayout {
               field ->
                   objects.refuse(
                       cluster,
-                      "has %s.\nSuch a cluster cannot move from or to upstream.".formatted(field)));
+                      "has %s.\nSuch a cluster cannot move from or to upstream Cluster API.".formatted(field)));
     }
   }
 }

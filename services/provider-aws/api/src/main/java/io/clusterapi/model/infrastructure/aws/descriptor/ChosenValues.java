@@ -29,7 +29,8 @@ final class ChosenValues {
         .forEach(
             one ->
                 problems.warn(
-                    "spec.network.%s: the provider makes this resource, and its identifier replaces %s: leave the field out"
+                    ("spec.network.%s: the provider creates this resource and overwrites %s"
+                        + " with its ID: remove this field")
                         .formatted(one.getKey(), one.getValue())));
   }
 
@@ -60,7 +61,7 @@ final class ChosenValues {
             .map(old -> Trees.at(old, field).equals(endpoint))
             .orElseGet(() -> looksMoved(Trees.at(object, spec)));
     if (declared && !known) {
-      problems.warn(field + ": EKS chooses the address, which replaces this one: leave it out");
+      problems.warn(field + ": EKS assigns the endpoint, which overwrites this value: remove this field");
     }
   }
 

@@ -53,7 +53,7 @@ final class EksMemberRules {
     refuse(
         object,
         List.of("spec.rolePath", "spec.rolePermissionsBoundary"),
-        "not supported; create the role, and name it in roleName",
+        "not supported; create the IAM role yourself and set roleName",
         problems);
   }
 
@@ -80,7 +80,8 @@ final class EksMemberRules {
     if (Trees.at(old, path).isEmpty() && !Trees.at(object, path).isEmpty()) {
       problems.forbidden(
           path,
-          "cannot be added later, since EKS keeps the first role; attach the policies to that role yourself");
+          "cannot be added later, because EKS keeps the original IAM role; attach the"
+              + " policies to that role yourself");
     }
   }
 
