@@ -53,7 +53,7 @@ final class StoredIdentities implements IdentitySource {
                         () ->
                             OperationFailure.throttled(
                                     "CredentialsNotFound",
-                                    "Wanted %s %s, found none: create it"
+                                    "%s %s does not exist: create it"
                                         .formatted(type.getSimpleName(), name),
                                     Duration.ofSeconds(10))
                                 .untilChangeOf(CredentialChanges.identity(name))));

@@ -213,7 +213,7 @@ class AwsBalancersTest extends OnSimulator<AwsFixture> {
         run.object(AWSCluster.class, AwsFixture.NAME),
         next -> next.getSpec().controlPlaneLoadBalancer.loadBalancerType = "classic");
     run.restart();
-    untilSaid(run, "cannot become classic");
+    untilSaid(run, "cannot change to classic");
     run.edit(
         run.object(AWSCluster.class, AwsFixture.NAME),
         next -> next.getSpec().controlPlaneLoadBalancer.loadBalancerType = "nlb");

@@ -194,7 +194,7 @@ servicequotas:GetServiceQuota | quota
   void anAdditionalListenerIsComparedWithTheClustersPort() {
     String listener = "controlPlaneLoadBalancer: {additionalListeners: [{port: %d}]}";
     assertThat(check("AWSCluster", listener.formatted(443)))
-        .anyMatch(one -> one.found().contains("Kubernetes API has this port"));
+        .anyMatch(one -> one.found().contains("Kubernetes API already uses this port"));
     assertThat(check("AWSCluster", listener.formatted(6443))).isEmpty();
   }
 

@@ -255,10 +255,10 @@ class AwsIdentitiesTest {
   @Test
   void aMissingIdentityIsNamed() {
     refuses(
-        "The cluster needs AWSClusterRoleIdentity builder to call AWS, found none",
+        "The cluster needs AWSClusterRoleIdentity builder to call AWS, but it does not exist",
         cluster("AWSClusterRoleIdentity", "builder"));
     refuses(
-        "The cluster needs AWSClusterStaticIdentity hub to call AWS, found none",
+        "The cluster needs AWSClusterStaticIdentity hub to call AWS, but it does not exist",
         cluster("AWSClusterRoleIdentity", "builder"),
         role("builder", "222233334444", everywhere(), "AWSClusterStaticIdentity", "hub"));
   }
@@ -278,7 +278,7 @@ class AwsIdentitiesTest {
         .as("a call that is made all the same")
         .failsWithin(PATIENCE)
         .withThrowableThat()
-        .withMessageContaining("form a circle");
+        .withMessageContaining("forms a cycle");
   }
 
   @Test

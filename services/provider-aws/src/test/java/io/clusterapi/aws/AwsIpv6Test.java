@@ -96,7 +96,7 @@ class AwsIpv6Test extends OnSimulator<AwsFixture> {
         run.object(AWSCluster.class, AwsFixture.NAME),
         next -> next.getSpec().network.vpc.ipv6 = new NetworkSpec.IPv6());
     run.restart();
-    untilSaid(run, "spec.network.vpc.ipv6: the cluster was made without IPv6");
+    untilSaid(run, "spec.network.vpc.ipv6: the cluster was created without IPv6");
     assertThat(made("instance") + made("egress-only-internet-gateway")).isZero();
   }
 

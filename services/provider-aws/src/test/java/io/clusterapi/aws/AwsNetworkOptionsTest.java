@@ -122,7 +122,7 @@ class AwsNetworkOptionsTest extends OnSimulator<AwsFixture> {
     ssh.sourceSecurityGroupRoles = List.of("bastion");
     cluster.getSpec().network.additionalNodeIngressRules = List.of(ssh);
     ProviderRun run = run(cluster);
-    untilSaid(run, "the cluster has no group bastion");
+    untilSaid(run, "the cluster has no security group with the role bastion");
     assertThat(run.surroundings().judge().left()).isEmpty();
     run.delete();
   }

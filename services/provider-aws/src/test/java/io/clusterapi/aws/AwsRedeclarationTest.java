@@ -40,7 +40,7 @@ class AwsRedeclarationTest extends OnSimulator<AwsFixture> {
     AWSCluster wrong = AwsFixture.oneZone();
     wrong.getSpec().region = "no region";
     ProviderRun run = run(wrong, AwsFixture.template());
-    untilSaid(run, "which is no region");
+    untilSaid(run, "which is not a valid region name");
     removeByForce(run, run.clusterObject());
 
     run.snapshot().add(AwsFixture.oneZone());

@@ -133,7 +133,7 @@ class AwsSecondBalancerTest extends OnSimulator<AwsFixture> {
         .join();
 
     second.declare("{name: second}");
-    untilSaid(run, "another one has this name", "spec.secondaryControlPlaneLoadBalancer");
+    untilSaid(run, "one with this name already exists", "spec.secondaryControlPlaneLoadBalancer");
     second.declare(null);
     second.awaitReady();
 
@@ -145,7 +145,7 @@ class AwsSecondBalancerTest extends OnSimulator<AwsFixture> {
   void theDefaultNameOfTheFirstIsRefused() {
     start(NLB, "{name: default-demo-apiserver}");
 
-    untilSaid(run, "spec.secondaryControlPlaneLoadBalancer.name: the first load balancer has");
+    untilSaid(run, "spec.secondaryControlPlaneLoadBalancer.name: the primary load balancer already has");
     assertThat(run.clusterParts()).isEmpty();
   }
 

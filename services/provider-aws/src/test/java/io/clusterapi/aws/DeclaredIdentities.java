@@ -52,7 +52,7 @@ final class DeclaredIdentities implements IdentitySource {
                     () ->
                         OperationFailure.throttled(
                             "CredentialsNotFound",
-                            "Wanted AWSClusterRoleIdentity %s, found none: create it"
+                            "AWSClusterRoleIdentity %s does not exist: create it"
                                 .formatted(roleIdentity),
                             CALL_TIMEOUT)));
   }

@@ -65,7 +65,9 @@ public final class AwsInheritance implements Inheritance {
         .orElseThrow(
             () ->
                 refusal(
-                    "spec.providerID is %s, but AWS shows no such instance of cluster %s. Check the target's credentials, or delete the Machine"
+                    ("spec.providerID is %s, but AWS has no such instance for cluster %s."
+                        + " Check the credentials of the target management plane, or delete the"
+                        + " Machine")
                         .formatted(upstreamObject.providerId(), upstreamObject.owner().cluster())));
   }
 
@@ -83,7 +85,8 @@ public final class AwsInheritance implements Inheritance {
             .orElseThrow(
                 () ->
                     refusal(
-                        "spec.network.vpc.id is \"%s\", but AWS shows no such VPC. Give the target credentials for its account"
+                        ("spec.network.vpc.id is \"%s\", but AWS has no such VPC. Give the"
+                            + " target management plane credentials for the VPC's AWS account")
                             .formatted(id)));
     if (!isOwned(upstreamObject, vpc.tags())) {
       return List.of();
@@ -95,7 +98,8 @@ public final class AwsInheritance implements Inheritance {
             .sorted()
             .collect(Collectors.joining(","));
     if (zones.isEmpty()) {
-      throw refusal("spec.network.subnets is empty. Let upstream finish the network");
+      throw refusal(
+          "spec.network.subnets is empty. Wait until upstream Cluster API has created the network");
     }
     return List.of(
         Named.of(
@@ -292,7 +296,8 @@ public final class AwsInheritance implements Inheritance {
         .filter(id -> !known.contains(id))
         .map(
             id ->
-                "names %s, which this provider has no use for and would never delete.\nRemove it from AWS and from the AWSCluster."
+                ("refers to %s, which this provider does not use and would never"
+                    + " delete.\nRemove it from AWS and from the AWSCluster.")
                     .formatted(id))
         .toList();
   }

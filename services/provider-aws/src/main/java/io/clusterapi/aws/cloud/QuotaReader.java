@@ -38,7 +38,7 @@ record QuotaReader(AwsCalls calls, Account account) {
                         () ->
                             AwsFailures.exception(
                                 CloudFailure.Category.UNKNOWN_OUTCOME,
-                                "AWS names no quota of Elastic IPs")))
+                                "AWS did not report a quota for Elastic IPs")))
         .flatMap(
             limit ->
                 calls

@@ -81,7 +81,9 @@ public final class AwsMachineController
         .filter(machine -> !plain && NodeadmAdoption.isNodeadm(machine.getBootstrapRef()))
         .map(
             machine ->
-                "spec.cloudInit.insecureSkipSecretsManager: nodeadm reads only the user data itself: set it to true in a new template");
+                "spec.cloudInit.insecureSkipSecretsManager: nodeadm reads only the user"
+                    + " data and cannot fetch bootstrap data from a secret: set it to true in a"
+                    + " new template");
   }
 
   @Override

@@ -93,7 +93,8 @@ final class ClusterReporting {
                 AwsConditions.LOAD_BALANCER,
                 Severity.Info,
                 "WaitForControlPlane",
-                "waiting for KubeadmControlPlane %s: the load balancer forwards to its bindPort"
+                ("waiting for KubeadmControlPlane %s: the load balancer needs its bindPort"
+                    + " as the target port")
                     .formatted(name))
             .summarize(AwsConditions.OF_CLUSTERS)
             .list();

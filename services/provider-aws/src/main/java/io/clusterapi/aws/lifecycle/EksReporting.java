@@ -55,7 +55,7 @@ final class EksReporting {
           new Step("EKSAddonsConfigured", "add-ons", List.of(EksKinds.ADDON)),
           new Step(
               "IAMAuthenticatorConfigured",
-              "access rights",
+              "cluster access permissions",
               List.of(
                   EksKinds.ACCESS_ENTRY,
                   EksKinds.NODE_ROLE,

@@ -53,7 +53,8 @@ public final class FargateProfileController
     if (!(cluster instanceof EksNetwork)) {
       return Optional.of(
           refused(
-              "spec.clusterName: wanted a Cluster with an AWSManagedControlPlane, found %s, which has none"
+              ("spec.clusterName: expected a Cluster with an AWSManagedControlPlane, found"
+                  + " %s, which has none")
                   .formatted(snapshot.cluster())));
     }
     if (!InfraContract.isClusterProvisioned(cluster)) {
@@ -66,7 +67,8 @@ public final class FargateProfileController
     if (FargateParts.subnets(profile.getSpec(), partsOf(cluster, snapshot)).isEmpty()) {
       return Optional.of(
           refused(
-              "spec.subnetIDs: Fargate needs private subnets, and the cluster has none: name some in a new profile"));
+              "spec.subnetIDs: Fargate needs private subnets, and the cluster has none:"
+                  + " create a new profile that lists private subnets"));
     }
     return PrincipalUsage.refusal(cluster, snapshot).map(refusal -> refused(refusal.message()));
   }

@@ -97,7 +97,7 @@ public final class NodeadmAdoption implements ClusterPlanner {
         next,
         Note.of(
             NodeadmReason.BootstrapRequested,
-            "%s %s refers to it",
+            "%s %s references this NodeadmConfig",
             user.getKind(),
             user.getName()));
   }

@@ -138,7 +138,7 @@ public final class NodeadmController implements Controller<NodeadmConfig> {
         });
     return name.filter(any -> template.isEmpty())
         .map(
-            "Wanted to clone NodeadmConfigTemplate %s, found none of that name: apply it"
+            "Cannot clone NodeadmConfigTemplate %s, because it does not exist: apply it"
                 ::formatted);
   }
 
@@ -167,7 +167,8 @@ public final class NodeadmController implements Controller<NodeadmConfig> {
     if (!Marks.hasFinalizer(config, FINALIZER)) {
       Marks.addFinalizer(config, FINALIZER);
       scope.because(
-          Note.of(LifecycleReason.FinalizerAdded, "The provider takes charge of its Secret"));
+          Note.of(LifecycleReason.FinalizerAdded,
+              "Added a finalizer to clean up the bootstrap data Secret"));
     }
     NodeadmConfigSpec spec =
         Objects.requireNonNullElseGet(config.getSpec(), NodeadmConfigSpec::new);
@@ -217,7 +218,7 @@ public final class NodeadmController implements Controller<NodeadmConfig> {
           .with(JsonNodeFeature.WRITE_PROPERTIES_SORTED)
           .writeValueAsString(Mapper.valueToTree(spec));
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a tree is always written", e);
+      throw new IllegalStateException("could not serialize a JSON tree", e);
     }
   }
 
@@ -236,7 +237,8 @@ public final class NodeadmController implements Controller<NodeadmConfig> {
       carryOut(graph(scope).remove(), scope);
       if (scope.memory().empty()) {
         Marks.removeFinalizer(scope.object(), FINALIZER);
-        scope.because(Note.of(LifecycleReason.FinalizerRemoved, "Its Secret is deleted"));
+        scope.because(Note.of(LifecycleReason.FinalizerRemoved,
+            "The bootstrap data Secret was deleted"));
       }
     }
   }

@@ -66,7 +66,7 @@ final class PrincipalUsage {
       default ->
           refuse(
               "NotSupported",
-              "spec.identityRef.kind: wanted %s, %s or %s, found %s"
+              "spec.identityRef.kind: expected %s, %s or %s, found %s"
                   .formatted(
                       AwsIdentity.CONTROLLER,
                       AwsIdentity.STATIC,
@@ -79,7 +79,7 @@ final class PrincipalUsage {
     if (!identity.equals(AwsIdentity.OWN)) {
       return refuse(
           "NotSupported",
-          "The identity of the provider itself is %s, found %s"
+          "Expected the provider's own identity to be %s, found %s"
               .formatted(AwsIdentity.OWN, identity));
     }
     // As upstream: without an AWSClusterControllerIdentity all namespaces are allowed.
@@ -116,7 +116,7 @@ final class PrincipalUsage {
   private static Optional<Refusal> missing(AwsIdentity identity) {
     return refuse(
         "PrincipalNotFound",
-        "The cluster needs %s to call AWS, found none: create it".formatted(identity));
+        "The cluster needs %s to call AWS, but it does not exist: create it".formatted(identity));
   }
 
   private static Optional<Refusal> refuse(String reason, String message) {

@@ -88,8 +88,9 @@ final class Unsupported {
             made ->
                 refuse(
                     AwsConditions.LOAD_BALANCER,
-                    ("spec.controlPlaneLoadBalancer.loadBalancerType: the load balancer exists and cannot"
-                            + " become %s: restore the declared value")
+                    ("spec.controlPlaneLoadBalancer.loadBalancerType: the type of the"
+                        + " existing load balancer cannot change to %s: restore the previous"
+                        + " value")
                         .formatted(type)));
   }
 
@@ -108,7 +109,8 @@ final class Unsupported {
             || name.equalsIgnoreCase(Balancer.PRIMARY.nameIn(object, cluster))
         ? refuse(
             AwsConditions.LOAD_BALANCER,
-            "%s.name: the first load balancer has the name %s: remove the second, and add it with another name"
+            ("%s.name: the primary load balancer already has the name %s: remove the"
+                + " secondary one, and add it with another name")
                 .formatted(Balancer.SECONDARY.field(), name))
         : Optional.empty();
   }
@@ -123,7 +125,8 @@ final class Unsupported {
             which ->
                 refuse(
                     AwsConditions.LOAD_BALANCER,
-                    "%s.additionalListeners[%d].port: the Kubernetes API has this port: choose another"
+                    ("%s.additionalListeners[%d].port: the Kubernetes API already uses this"
+                        + " port: choose another")
                         .formatted(which.field(), port)));
   }
 
@@ -134,7 +137,8 @@ final class Unsupported {
             && new SubnetLayout(cluster, "", parts).subnets().isEmpty()
         ? refuse(
             AwsConditions.SUBNETS,
-            "spec.network.vpc.cidrBlock: %s is too small for the default subnets of so many zones: declare spec.network.subnets"
+            ("spec.network.vpc.cidrBlock: %s is too small for the default subnets in this"
+                + " number of zones: declare spec.network.subnets")
                 .formatted(ClusterParts.vpcCidr(cluster)))
         : Optional.empty();
   }
@@ -151,7 +155,7 @@ final class Unsupported {
     if (parts.parts().isEmpty() && (network.subnets == null || network.subnets.isEmpty())) {
       return refuse(
           AwsConditions.SUBNETS,
-          "spec.network.subnets: wanted the subnets of the existing VPC %s to use, found none"
+          "spec.network.subnets: expected the subnets to use in the existing VPC %s, found none"
               .formatted(network.vpc.id));
     }
     return Optional.empty();
@@ -177,8 +181,8 @@ final class Unsupported {
       if (!same) {
         return refuse(
             AwsConditions.SECURITY_GROUPS,
-            ("spec.network.securityGroupOverrides.%s: the machines use %s, which cannot change: restore"
-                    + " the declared value")
+            ("spec.network.securityGroupOverrides.%s: the machines use %s, which cannot"
+                + " change: restore the previous value")
                 .formatted(role, used.id()));
       }
     }

@@ -20,7 +20,8 @@ final class UnsupportedIpv6 {
     if (vpc.isPresent() && vpc.get().attribute(Ipv6.RANGE).isEmpty() == enabled) {
       return Unsupported.refuse(
           AwsConditions.VPC,
-          "spec.network.vpc.ipv6: the cluster was made %s IPv6, and a change is not supported: %s"
+          ("spec.network.vpc.ipv6: the cluster was created %s IPv6, and a change is not"
+              + " supported: %s")
               .formatted(enabled ? "without" : "with", enabled ? "leave it out" : "set it again"));
     }
     return Optional.empty();

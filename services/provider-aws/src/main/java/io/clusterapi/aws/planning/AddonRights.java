@@ -38,7 +38,8 @@ public final class AddonRights {
   /** A denial is no proof: AWS's own policy for the driver allows only tagged volumes. */
   private static Probe<?> probe(Site site, String profile, List<String> actions) {
     String remedy =
-        "Unless a narrower policy allows them, attach: clusterctl generate policy -f FILE --addons";
+        "Unless a narrower policy allows these actions, attach the policy printed by:"
+            + " clusterctl generate policy -f FILE --addons";
     Question question = site.question(Subjects.RIGHTS, "spec.iamInstanceProfile", remedy);
     return Probe.of(
         question,
@@ -46,9 +47,11 @@ public final class AddonRights {
         new Denied(profile, actions),
         denied ->
             denied.isEmpty()
-                ? question.passed("The control plane's role has the rights of the add-ons")
+                ? question.passed(
+                    "The control plane's IAM role has the permissions that the add-ons need")
                 : question.unknown(
-                    "The add-ons need %s, which the profile %s does not allow on all resources"
+                    ("The add-ons need %s, which the instance profile %s does not allow on"
+                        + " all resources")
                         .formatted(Complaints.list(new TreeSet<>(denied)), profile),
                     remedy));
   }

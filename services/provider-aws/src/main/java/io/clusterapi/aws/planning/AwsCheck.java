@@ -71,7 +71,7 @@ public final class AwsCheck implements CheckRules {
         cluster.question(
             Subjects.CREDENTIALS,
             "spec.identityRef",
-            "Correct the identity's keys, or those of the provider"),
+            "Correct the access keys of the identity or of the provider"),
         cluster.account(),
         new Caller(),
         "AWS accepts the credentials");
@@ -93,7 +93,7 @@ public final class AwsCheck implements CheckRules {
         cluster.question(
             Subjects.RIGHTS,
             "spec.identityRef",
-            "Attach the policy of: clusterctl generate policy -f FILE");
+            "Attach the IAM policy printed by: clusterctl generate policy -f FILE");
     return List.of(
         Probe.of(
             question,
@@ -108,15 +108,15 @@ public final class AwsCheck implements CheckRules {
               }
               if (denied.isEmpty()) {
                 return question.passed(
-                    "IAM allows the %d actions that need no particular resource"
+                    "IAM allows the %d actions that are not tied to a specific resource"
                         .formatted(actions.size()));
               }
               String names = Complaints.list(denied.keySet());
               return denied.containsValue(true)
                   ? question.failed("IAM does not allow " + names)
                   : question.unknown(
-                      "Conditions or the organization decide about " + names,
-                      "Read these policies yourself");
+                      "IAM policy conditions or AWS Organizations policies may deny " + names,
+                      "Review these policies manually");
             }));
   }
 
@@ -139,7 +139,7 @@ public final class AwsCheck implements CheckRules {
           case PartKinds.FREE_NAME, EksKinds.FREE_NAME ->
               new Lookup(
                   site.question(Subjects.NAME, "metadata.name", "Choose another name"),
-                  "a free name for the cluster",
+                  "an unused name for the cluster",
                   false);
           case PartKinds.ZONES ->
               new Lookup(
@@ -151,7 +151,7 @@ public final class AwsCheck implements CheckRules {
                   site.question(
                       Subjects.NETWORK,
                       "spec.network.vpc.id",
-                      "Name a VPC of this account and region, or leave the field out"),
+                      "Use a VPC in this account and region, or leave the field out"),
                   "the VPC " + Sketch.read(spec, Params.ExistingVpc.class).id(),
                   true);
           case PartKinds.BALANCER_SUBNET ->
@@ -159,7 +159,7 @@ public final class AwsCheck implements CheckRules {
                   site.question(
                       Subjects.NETWORK,
                       Balancer.ofPart(spec.key()).field() + ".subnets",
-                      "Name subnets of the cluster's VPC"),
+                      "Use subnets in the cluster's VPC"),
                   "the subnet " + Sketch.read(spec, Params.BalancerSubnet.class).id(),
                   false);
           case EksKinds.ROLE ->
@@ -185,7 +185,7 @@ public final class AwsCheck implements CheckRules {
             ? "spec.bastion.ami"
             : site.object() instanceof AWSMachine ? "spec.ami.id" : "spec.awsLaunchTemplate.ami.id";
     return site.question(
-        Subjects.IMAGE, field, "Name an image of this region that the account may use");
+        Subjects.IMAGE, field, "Use an image in this region that the account can access");
   }
 
   @Override
@@ -252,7 +252,7 @@ public final class AwsCheck implements CheckRules {
         if (isGiven(hosts.key())) {
           boolean own =
               Mapper.toTree(site.object()).at("/" + hosts.keyField().replace('.', '/')).isTextual();
-          String remedy = "Import the key pair, or name another; an empty name means none";
+          String remedy = "Import the key pair, or use another; an empty name means no key pair";
           Question question =
               own
                   ? site.question(Subjects.KEY_PAIR, hosts.keyField(), remedy)
@@ -324,7 +324,7 @@ public final class AwsCheck implements CheckRules {
     List<String> served = Balancer.PRIMARY.zones(cluster.parts());
     return served.isEmpty() || served.contains(zone)
         ? question.passed(
-            "The whole control plane runs in %s, and fails with that zone".formatted(zone))
+            "The whole control plane runs in %s, and fails if that zone fails".formatted(zone))
         : question.failed(
             "The subnet is in %s, but the load balancer forwards only to %s"
                 .formatted(zone, String.join(", ", served)));
@@ -336,7 +336,7 @@ public final class AwsCheck implements CheckRules {
     return lacking.isEmpty()
         ? question.passed("Found a subnet in " + String.join(", ", domains))
         : question.failed(
-            "A Machine in %s would get no host: the field matches %s"
+            "A Machine in %s would get no instance: the field matches %s"
                 .formatted(String.join(", ", lacking), found));
   }
 
@@ -349,7 +349,7 @@ public final class AwsCheck implements CheckRules {
             site.object() instanceof AWSMachine
                 ? "spec.iamInstanceProfile"
                 : "spec.awsLaunchTemplate.iamInstanceProfile",
-            "Create it, for example with clusterawsadm, or name another");
+            "Create it, for example with clusterawsadm, or use another instance profile");
     return Stream.concat(
             sketch.all(PartKinds.INSTANCE, Params.Instance.class).map(Params.Instance::profile),
             sketch
@@ -448,7 +448,7 @@ public final class AwsCheck implements CheckRules {
             missing.isEmpty()
                 ? question.passed("Found " + wanted)
                 : question.failed(
-                    "Wanted %s, found none".formatted(wanted),
+                    "Expected %s, found none".formatted(wanted),
                     Alternatives.suchAs(missing.get().stream())));
   }
 

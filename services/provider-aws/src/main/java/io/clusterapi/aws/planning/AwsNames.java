@@ -36,7 +36,7 @@ public final class AwsNames {
       String text = "0".repeat(28) + new BigInteger(1, hash).toString(36);
       return text.substring(text.length() - 28) + "-k8s";
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available in this JDK", e);
     }
   }
 

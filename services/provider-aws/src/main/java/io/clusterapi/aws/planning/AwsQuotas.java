@@ -59,7 +59,7 @@ public final class AwsQuotas {
         site.question(
             Subjects.QUOTA,
             "spec.network.vpc",
-            "Name an existing VPC, delete one, or ask AWS to raise the quota " + VPC_CODE);
+            "Use an existing VPC, delete one, or ask AWS to raise the quota " + VPC_CODE);
     ofParts(cluster, PartKinds.VPC, vpcs, new VpcsLeft(), "VPCs").ifPresent(probes::add);
 
     Map<CpuQuota, List<Launches>> byQuota = new LinkedHashMap<>();
@@ -108,10 +108,10 @@ public final class AwsQuotas {
 
   private static Probe<?> ofUnknownFamily(Launches launches, Account account) {
     Question question =
-        new Question(Subjects.QUOTA, launches.field(), "Look it up in Service Quotas");
+        new Question(Subjects.QUOTA, launches.field(), "Look up the quota in AWS Service Quotas");
     Finding unknown =
         question.unknown(
-            "Not checked. The check knows no quota for " + launches.type(), question.remedy());
+            "Not checked. No vCPU quota is known for the instance type " + launches.type(), question.remedy());
     return new Probe<>(
         question,
         account,

@@ -379,12 +379,16 @@ public final class MachineParts {
     List<String> zones = subnetsOfDomain().map(part -> part.attribute("zone")).distinct().toList();
     if (!zones.isEmpty()) {
       return Optional.of(
-          "This API server would run in %s, but the load balancer forwards only to %s: give it a subnet of that zone in spec.controlPlaneLoadBalancer.subnets of the AWSCluster"
+          ("This API server would run in %s, but the load balancer forwards only to %s: add"
+              + " a subnet in that zone to spec.controlPlaneLoadBalancer.subnets of the"
+              + " AWSCluster")
               .formatted(zones.get(0), String.join(", ", Balancer.PRIMARY.zones(clusterParts))));
     }
     boolean isPublic = Boolean.TRUE.equals(spec.publicIP);
     return Optional.of(
-        "spec.publicIP is %s, and the cluster has no %s subnet%s: add one to its spec.network.subnets, or replace the Machine by one that fits a listed subnet"
+        ("spec.publicIP is %s, and the cluster has no %s subnet%s: add one to its"
+            + " spec.network.subnets, or replace the Machine with one that can use a listed"
+            + " subnet")
             .formatted(
                 isPublic,
                 isPublic ? "public" : "private",

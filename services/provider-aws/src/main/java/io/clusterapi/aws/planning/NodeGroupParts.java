@@ -59,7 +59,8 @@ public final class NodeGroupParts {
   public Optional<String> obstacle() {
     if (spec.remoteAccess != null && sshKey().isEmpty()) {
       return Optional.of(
-          "spec.remoteAccess.sshKeyName: wanted the name of an SSH key here or in the control plane, found none");
+          "spec.remoteAccess.sshKeyName: expected the name of an SSH key here or in the"
+              + " control plane, found none");
     }
     return hasSubnets() ? Optional.empty() : common.unknownZone();
   }
@@ -153,7 +154,9 @@ public final class NodeGroupParts {
         .filter(kept -> !kept.isEmpty() && !kept.equals(wanted))
         .map(
             kept ->
-                "spec.failureDomains of the MachinePool: wanted %s, but EKS keeps a node group in its first zones, %s: name those again, or create another pool"
+                ("spec.failureDomains of the MachinePool: found %s, but EKS keeps a node"
+                    + " group in its original zones, %s: set those zones again, or create"
+                    + " another pool")
                     .formatted(String.join(", ", wanted), String.join(", ", kept)));
   }
 

@@ -156,7 +156,7 @@ public final class NodeadmData {
     try {
       return YAML.writeValueAsString(tree);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a tree is always written", e);
+      throw new IllegalStateException("could not serialize a JSON tree", e);
     }
   }
 }

@@ -46,13 +46,14 @@ record PoolIgnition(AWSMachinePool pool, S3Bucket bucket, Parts clusterParts, Po
     if (BucketParts.urlSeconds(bucket) != null) {
       return Optional.of(
           field
-              + "cannot use presigned URLs, which would expire in the launch template: replace"
-              + " presignedURLDuration of the AWSCluster by instance profiles, or use UnencryptedUserData");
+              + "cannot use presigned URLs, which would expire in the launch template:"
+                    + " replace presignedURLDuration of the AWSCluster with instance profiles,"
+                    + " or use UnencryptedUserData");
     }
     return BucketParts.nodeFolder(bucket, clusterParts).isPresent()
         ? Optional.empty()
         : Optional.of(
-            field + "waits for the bucket: see the condition S3BucketCreated of the AWSCluster");
+            field + "is waiting for the bucket: see the condition S3BucketCreated of the AWSCluster");
   }
 
   /** The object of the current revision; empty if the bucket is not used. Needs no obstacle. */

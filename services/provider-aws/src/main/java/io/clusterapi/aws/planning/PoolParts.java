@@ -273,7 +273,8 @@ public final class PoolParts {
         .findFirst()
         .map(
             zone ->
-                "%s: the cluster has no subnet of type %s in %s: name a failure domain of the AWSCluster"
+                ("%s: the cluster has no subnet of type %s in %s: use a failure domain of"
+                    + " the AWSCluster")
                     .formatted(field, type, zone))
         .or(
             () ->

@@ -106,7 +106,8 @@ abstract class BalancingDriver<D> implements PartDriver {
   protected static CloudException namesake(PartTry attempt, String what, String name) {
     return AwsFailures.exception(
         Category.ALREADY_EXISTS,
-        "Cannot create %s %s: another one has this name and does not belong to this cluster. Delete it if nobody uses it, or %s"
+        ("Cannot create %s %s: one with this name already exists and does not belong to"
+            + " this cluster. Delete it if it is unused, or %s")
             .formatted(
                 what,
                 name,
@@ -120,10 +121,11 @@ abstract class BalancingDriver<D> implements PartDriver {
     if (keys.isEmpty()) {
       throw AwsFailures.exception(
           Category.INVALID,
-          "spec.network.subnets: a load balancer for the internet needs a public subnet, found none:"
+          "spec.network.subnets: an internet-facing load balancer needs a public subnet,"
+              + " found none:"
               + (isPrimary(attempt)
                   ? " add one to the list, or set spec.controlPlaneLoadBalancer.scheme to internal in a new AWSCluster"
-                  : " name one in spec.secondaryControlPlaneLoadBalancer.subnets"));
+                  : " add one to spec.secondaryControlPlaneLoadBalancer.subnets"));
     }
     return keys.stream().map(attempt::input).toList();
   }

@@ -128,7 +128,7 @@ public final class ClassicLoadBalancerDriver extends BalancingDriver<LoadBalance
               if (anothers) {
                 throw AwsFailures.exception(
                     Category.ENDED,
-                    "Classic load balancer %s lacks the tag %s of this cluster"
+                    "Classic load balancer %s does not have this cluster's ownership tag %s"
                         .formatted(id, AwsTags.OWNER_UID));
               }
             })
@@ -137,7 +137,7 @@ public final class ClassicLoadBalancerDriver extends BalancingDriver<LoadBalance
             found -> {
               if (!found.containsKey(id)) {
                 throw AwsFailures.exception(
-                    Category.NOT_FOUND, "Classic load balancer " + id + " is not listed");
+                    Category.NOT_FOUND, "Classic load balancer " + id + " was not found in AWS");
               }
               return found.get(id);
             })
@@ -347,8 +347,8 @@ public final class ClassicLoadBalancerDriver extends BalancingDriver<LoadBalance
         : Sighting.drift(
             part.id(),
             attributes(found),
-            "Subnets, security groups, listener or health check of the load balancer are not those"
-                + " declared");
+            "The load balancer's subnets, security groups, listener or health check differ"
+                + " from the spec");
   }
 
   private static boolean asDeclared(

@@ -46,7 +46,7 @@ public final class DnsDriver extends LookedUpDriver {
               if (!resolved) {
                 throw OperationFailure.throttled(
                     "WaitForDNSNameResolve",
-                    "The name %s of the load balancer does not resolve yet".formatted(name),
+                    "The load balancer's DNS name %s does not resolve yet".formatted(name),
                     AGAIN);
               }
               return Optional.of(name);

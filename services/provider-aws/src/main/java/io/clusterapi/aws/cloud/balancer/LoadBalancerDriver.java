@@ -175,7 +175,7 @@ public final class LoadBalancerDriver extends BalancingDriver<LoadBalancer> {
                     .orElseThrow(
                         () ->
                             AwsFailures.exception(
-                                Category.NOT_FOUND, "Load balancer " + id + " is not listed")));
+                                Category.NOT_FOUND, "Load balancer " + id + " was not found in AWS")));
   }
 
   /** Sets subnets and security groups as declared. */
@@ -262,7 +262,7 @@ public final class LoadBalancerDriver extends BalancingDriver<LoadBalancer> {
       return Sighting.drift(
           id,
           attributes(balancer),
-          "The subnets or security groups of the load balancer are not those declared");
+          "The load balancer's subnets or security groups differ from the spec");
     }
     return Sighting.of(
         id, active(balancer) ? Presence.READY : Presence.PENDING, attributes(balancer));

@@ -156,7 +156,7 @@ public final class TargetGroupDriver extends BalancingDriver<TargetGroup> {
     return same
         ? Sighting.of(part.id(), Presence.READY, Map.of())
         : Sighting.drift(
-            part.id(), Map.of(), "The health check of the target group is not the one declared");
+            part.id(), Map.of(), "The health check of the target group differs from the spec");
   }
 
   private static List<Object> checkOf(TargetGroup found) {

@@ -131,7 +131,8 @@ public final class UpstreamBalancer {
             .asText();
     if (name.isEmpty()) {
       throw Inheritance.refusal(
-          "status.networkStatus.apiServerElb.name is empty. Let upstream report its load balancer");
+          "status.networkStatus.apiServerElb.name is empty. Wait until upstream Cluster"
+              + " API reports the load balancer");
     }
     return name;
   }

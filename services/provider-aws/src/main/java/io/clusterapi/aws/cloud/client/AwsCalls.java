@@ -263,7 +263,7 @@ public final class AwsCalls {
     return sign(
         account,
         AwsBuckets.STORAGE,
-        "Signing a URL of the bucket " + path.bucket(),
+        "Presigning a URL for the bucket " + path.bucket(),
         () -> clients.presign(account, path, life));
   }
 
@@ -315,7 +315,8 @@ public final class AwsCalls {
           .failure(
               AwsFailures.exception(
                   Category.INVALID,
-                  "spec.region is \"%s\", which is no region. Create the AWSCluster again with a region such as eu-central-1"
+                  ("spec.region is \"%s\", which is not a valid region name. Create the"
+                      + " AWSCluster again with a region such as eu-central-1")
                       .formatted(account.scope())));
     }
     return call.get();

@@ -213,7 +213,7 @@ public final class AwsFailures {
     return exception(
         Category.UNKNOWN_OUTCOME,
         "",
-        "%s got no answer from AWS%s; the provider checks the result before it tries again"
+        "%s got no response from AWS%s; the provider checks the result before it tries again"
             .formatted(action, PlainWords.inBrackets(failure)),
         Optional.empty(),
         failure);

@@ -113,7 +113,7 @@ final class AwsPages<R> {
     if (pages.size() == MOST_PAGES) {
       throw AwsFailures.exception(
           Category.NOT_YET,
-          "%s: AWS's list has not ended after %d pages; the provider tries again"
+          "%s: AWS returned more than %d pages of results; the provider tries again"
               .formatted(action, MOST_PAGES));
     }
     return next();

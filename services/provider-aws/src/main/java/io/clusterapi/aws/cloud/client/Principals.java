@@ -99,7 +99,7 @@ final class Principals {
                 .orElseThrow(
                     () ->
                         new IllegalStateException(
-                            "the credentials of %s are not fetched".formatted(account)));
+                            "the credentials of %s have not been fetched".formatted(account)));
   }
 
   private static boolean isOwn(Account account) {
@@ -155,7 +155,8 @@ final class Principals {
           identities.role(identity.name()).flatMap(role -> session(account, role, former));
       default ->
           throw AwsFailures.exception(
-              Category.UNAUTHORIZED, "There are no credentials of the kind " + identity.kind());
+              Category.UNAUTHORIZED,
+                  "Cannot get credentials from the unsupported identity kind " + identity.kind());
     };
   }
 
@@ -229,7 +230,7 @@ final class Principals {
     if (!seen.add(source.name())) {
       throw AwsFailures.exception(
           Category.UNAUTHORIZED,
-          "spec.sourceIdentityRef of the AWSClusterRoleIdentities %s form a circle"
+          "spec.sourceIdentityRef of the AWSClusterRoleIdentities %s forms a cycle"
               .formatted(String.join(", ", seen.stream().sorted().toList())));
     }
     return identities.role(source.name()).flatMap(next -> ends(next, seen));

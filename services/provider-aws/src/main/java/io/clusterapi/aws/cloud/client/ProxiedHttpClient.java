@@ -87,7 +87,7 @@ public final class ProxiedHttpClient implements SdkHttpClient {
   static Proxy httpOnly(Proxy proxy) {
     if (proxy.type() != Proxy.Type.HTTP) {
       throw new IllegalArgumentException(
-          "The environment names the %s: provider-aws only uses http proxies".formatted(proxy));
+          "The environment configures the %s, but provider-aws supports only HTTP proxies".formatted(proxy));
     }
     return proxy;
   }

@@ -102,6 +102,6 @@ final class AwsAuth {
     }
     throw new WorkloadException(
         WorkloadException.Problem.OTHER,
-        "%s of ConfigMap kube-system/aws-auth is no list in YAML: correct it".formatted(list));
+        "%s of ConfigMap kube-system/aws-auth is not a YAML list: correct it".formatted(list));
   }
 }

@@ -169,7 +169,7 @@ final class EksAddonDriver extends EksDriver {
                                 .filter(wanted -> differs(addon, wanted))
                                 .isPresent()
                         ? Sighting.drift(
-                            part.id(), attributes(addon), "the add-on differs from its declaration")
+                            part.id(), attributes(addon), "the add-on differs from the spec")
                         : Sighting.of(
                             part.id(),
                             works(addon) ? Presence.READY : Presence.PENDING,

@@ -133,7 +133,7 @@ final class EksClusterDriver extends EksDriver {
                     Category.ENDED,
                     "The EKS cluster "
                         + name
-                        + " has lost the tag "
+                        + " no longer has the ownership tag "
                         + AwsTags.OWNER_UID
                         + " of this object");
               }

@@ -70,7 +70,7 @@ final class EksIdentityProviderDriver extends EksDriver {
                   || !key.equals(found.tags().get(AwsTags.PART))) {
                 throw AwsFailures.exception(
                     Category.NOT_FOUND,
-                    "The identity provider " + id + " lacks the tags of this object");
+                    "The identity provider " + id + " does not have this object's ownership tags");
               }
             });
   }

@@ -91,7 +91,9 @@ final class EksKubeconfigDriver extends KubeconfigDriver {
               if (found == null || !EksDriver.isMine(found.cluster().tags(), attempt)) {
                 throw AwsFailures.exception(
                     Category.NOT_YET,
-                    "spec.identityRef: its account has no EKS cluster %s of this object, so no token is signed: name an identity of the cluster's account"
+                    ("spec.identityRef: the identity's AWS account has no EKS cluster %s"
+                        + " that belongs to this object, so the provider issues no token: use an"
+                        + " identity for the cluster's account")
                         .formatted(name));
               }
               seenIn.put(attempt.owner().mark(), attempt.account());

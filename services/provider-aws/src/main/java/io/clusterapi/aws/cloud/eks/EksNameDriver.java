@@ -77,7 +77,9 @@ public final class EksNameDriver extends LookedUpDriver {
               if (exists) {
                 throw AwsFailures.exception(
                     Category.ALREADY_EXISTS,
-                    "spec.eksClusterName: another namespace has a cluster %s in this AWS account, and a token for that name serves in every region: create the AWSManagedControlPlane with another name"
+                    ("spec.eksClusterName: another namespace has a cluster %s in this AWS"
+                        + " account, and an EKS token for that name is valid in every region:"
+                        + " create the AWSManagedControlPlane with another name")
                         .formatted(name));
               }
             })

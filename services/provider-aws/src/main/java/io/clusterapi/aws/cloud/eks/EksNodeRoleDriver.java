@@ -76,7 +76,9 @@ final class EksNodeRoleDriver extends EksDriver {
               if (!admitsNodes(entry)) {
                 throw AwsFailures.exception(
                     Category.NOT_YET,
-                    "spec.accessEntries: workers with the role %s need an entry of the type ec2_linux, found %s: remove that entry, and the provider makes the right one"
+                    ("spec.accessEntries: workers with the role %s need an entry of the"
+                        + " type ec2_linux, found %s: remove that entry, so that the provider"
+                        + " can create the correct one")
                         .formatted(role, entry.type().toLowerCase(Locale.ROOT)));
               }
             })
@@ -173,7 +175,8 @@ final class EksNodeRoleDriver extends EksDriver {
         found ->
             found
                 ? Sighting.of(part.id(), Presence.READY, Map.of())
-                : Sighting.drift(part.id(), Map.of(), "the role may not register Nodes"));
+                : Sighting.drift(part.id(), Map.of(),
+                    "the IAM role is not authorized to register Nodes"));
   }
 
   /**
@@ -199,7 +202,8 @@ final class EksNodeRoleDriver extends EksDriver {
             () ->
                 AwsFailures.exception(
                     Category.NOT_YET,
-                    "iamInstanceProfile: wanted the instance profile %s with a role, found none: create it"
+                    ("iamInstanceProfile: the instance profile %s does not exist or has no"
+                        + " IAM role: create it with a role")
                         .formatted(profile)))
         .onFailure(failure -> CloudException.is(failure, Category.UNAUTHORIZED))
         .recoverWithUni(() -> findRoleOfSameName(account, profile));
@@ -220,7 +224,9 @@ final class EksNodeRoleDriver extends EksDriver {
             () ->
                 AwsFailures.exception(
                     Category.UNAUTHORIZED,
-                    "iamInstanceProfile: the provider may not read the instance profile %s, and found no role of that name: allow iam:GetInstanceProfile"
+                    ("iamInstanceProfile: the provider has no permission to read the"
+                        + " instance profile %s, and found no IAM role of that name: allow"
+                        + " iam:GetInstanceProfile")
                         .formatted(profile)));
   }
 }

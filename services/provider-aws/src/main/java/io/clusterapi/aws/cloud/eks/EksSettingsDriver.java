@@ -129,7 +129,7 @@ final class EksSettingsDriver extends EksDriver {
                               Sighting.broken(
                                   part.id(),
                                   "UpdateFailed",
-                                  "EKS ended its %s as %s: %s"
+                                  "The EKS update of type %s ended with status %s: %s"
                                       .formatted(
                                           update.typeAsString(),
                                           update.statusAsString(),
@@ -160,7 +160,7 @@ final class EksSettingsDriver extends EksDriver {
                           Sighting.drift(
                               part.id(),
                               attributes(cluster, ""),
-                              "the cluster needs " + step.action()))
+                              "the EKS cluster differs from the spec and needs the call " + step.action()))
                   .orElseGet(
                       () ->
                           Sighting.of(

@@ -56,7 +56,7 @@ final class FargateProfileDriver extends EksDriver {
             found -> {
               if (!found.fargateProfileArn().equals(arn)) {
                 throw AwsFailures.exception(
-                    Category.NOT_FOUND, "Fargate profile " + arn + " is not listed");
+                    Category.NOT_FOUND, "Fargate profile " + arn + " was not found in AWS");
               }
             });
   }

@@ -69,7 +69,7 @@ final class NodeGroupDriver extends EksDriver {
             found -> {
               if (!found.nodegroupArn().equals(arn)) {
                 throw AwsFailures.exception(
-                    Category.NOT_FOUND, "Node group " + arn + " is not listed");
+                    Category.NOT_FOUND, "Node group " + arn + " was not found in AWS");
               }
             });
   }

@@ -83,7 +83,7 @@ public final class OwnRoleDriver implements PartDriver {
             role -> {
               if (!isMine(role, attempt)) {
                 throw AwsFailures.exception(
-                    Category.ENDED, "The role " + arn + " has lost the tag of this object");
+                    Category.ENDED, "The role " + arn + " no longer has this object's ownership tag");
               }
             });
   }
@@ -113,7 +113,9 @@ public final class OwnRoleDriver implements PartDriver {
             failure ->
                 AwsFailures.exception(
                     Category.ALREADY_EXISTS,
-                    "spec.roleName: the role %s exists, and the provider attaches policies only to a role that it has made: leave out roleAdditionalPolicies, or create the object again without roleName"
+                    ("spec.roleName: the role %s exists, and the provider attaches policies"
+                        + " only to a role that it created: leave out roleAdditionalPolicies, or"
+                        + " create the object again without roleName")
                         .formatted(wanted.name())));
   }
 
@@ -186,7 +188,8 @@ public final class OwnRoleDriver implements PartDriver {
                         failure ->
                             AwsFailures.exception(
                                 Category.NOT_YET,
-                                "spec.roleAdditionalPolicies: wanted the IAM policy %s, found none: create it, or correct the ARN"
+                                ("spec.roleAdditionalPolicies: the IAM policy %s does not"
+                                    + " exist: create it, or correct the ARN")
                                     .formatted(policy))))
         .onItem()
         .ignoreAsUni();

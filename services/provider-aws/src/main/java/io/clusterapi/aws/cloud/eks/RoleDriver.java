@@ -39,7 +39,8 @@ public final class RoleDriver extends LookedUpDriver {
             () ->
                 AwsFailures.exception(
                     Category.NOT_YET,
-                    "spec.roleName: wanted the IAM role %s, found none: create it, for example with clusterawsadm"
+                    ("spec.roleName: the IAM role %s does not exist: create it, for example"
+                        + " with clusterawsadm")
                         .formatted(name)))
         .map(answer -> Optional.of(answer.role().arn()));
   }

@@ -56,7 +56,8 @@ public final class ImageDriver extends LookedUpDriver {
     if (image.version().isEmpty()) {
       throw AwsFailures.exception(
           Category.INVALID,
-          "No machine image is known: declare the Kubernetes version, by which the provider finds an image, or set "
+          "Cannot look up a machine image without a Kubernetes version: declare the"
+              + " version, or set "
               + imageField(attempt));
     }
     return architecture(attempt, image.type())
@@ -82,7 +83,8 @@ public final class ImageDriver extends LookedUpDriver {
             () ->
                 AwsFailures.exception(
                     Category.NOT_YET,
-                    "Wanted the image that EKS names in %s, found none in %s: choose another version or set %s"
+                    ("Found no EKS image under the SSM parameter %s in %s: choose another"
+                        + " version or set %s")
                         .formatted(name, attempt.account().scope(), imageField(attempt))))
         .map(Optional::of);
   }
@@ -144,7 +146,8 @@ public final class ImageDriver extends LookedUpDriver {
                 return Uni.createFrom().item(Optional.of(found.get(0).imageId()));
               }
               String problem =
-                  "Wanted a %s image of owner %s named %s, found none in %s: publish one or set %s"
+                  ("Expected a %s image of owner %s named %s, found none in %s: publish one"
+                      + " or set %s")
                       .formatted(
                           cpu,
                           image.owner(),

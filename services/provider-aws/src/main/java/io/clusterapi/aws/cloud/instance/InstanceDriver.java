@@ -125,11 +125,13 @@ public final class InstanceDriver extends Ec2Driver {
       throw AwsFailures.exception(
           Category.NOT_YET,
           attempt.key().equals(PartKinds.KEY_BASTION)
-              ? "A bastion needs a public subnet and the network has none: name one in"
-                  + " spec.network.subnets, or set spec.bastion.enabled to false"
+              ? "A bastion needs a public subnet and the network has none: add one to"
+                    + " spec.network.subnets, or set spec.bastion.enabled to false"
               : instance.subnet().isEmpty()
-                  ? "No subnet of the cluster fits: see the condition InstanceReady of the AWSMachine"
-                  : "The cluster has no security groups for this instance: name some in spec.additionalSecurityGroups");
+                  ? "The cluster has no suitable subnet for this instance: see the"
+                        + " condition InstanceReady of the AWSMachine"
+                  : "The cluster has no security groups for this instance: add some to"
+                        + " spec.additionalSecurityGroups");
     }
     return userDataSource
         .of(attempt, instance)
@@ -183,8 +185,8 @@ public final class InstanceDriver extends Ec2Driver {
               if (!absences.believed(attempt.token())) {
                 throw AwsFailures.exception(
                     Category.UNKNOWN_OUTCOME,
-                    ("An earlier RunInstances for %s had other parameters: the provider looks "
-                            + "for its instance before it starts another one")
+                    ("An earlier RunInstances call for %s had different parameters: the"
+                        + " provider searches for that instance before it launches another one")
                         .formatted(attempt.owner().name()));
               }
               String token =
@@ -228,7 +230,7 @@ public final class InstanceDriver extends Ec2Driver {
                     .orElseThrow(
                         () ->
                             AwsFailures.exception(
-                                Category.NOT_FOUND, "Instance " + id + " is not listed")))
+                                Category.NOT_FOUND, "Instance " + id + " was not found in AWS")))
         .flatMap(
             found ->
                 groups(attempt.account(), found, wanted)

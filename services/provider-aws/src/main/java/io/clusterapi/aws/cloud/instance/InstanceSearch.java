@@ -110,13 +110,14 @@ public final class InstanceSearch {
       throw named
           ? AwsFailures.exception(
               Category.NOT_YET,
-              "spec.subnet.id: the cluster's VPC has no subnet %s: name another in a new template"
+              ("spec.subnet.id: the cluster's VPC has no subnet %s: use another subnet in a"
+                  + " new template")
                   .formatted(instance.subnet()))
           : nothing(
               "spec.subnet",
               instance.search().subnet(),
               instance.search().vpc(),
-              "correct the filters in a new template. Subnets for Pods do not count");
+              "correct the filters in a new template. Subnets reserved for Pods are ignored");
     }
     List<Subnet> found =
         usable.stream()
@@ -136,7 +137,9 @@ public final class InstanceSearch {
                 .formatted(instance.subnet(), zones, zone.orElseThrow()))
         : AwsFailures.exception(
             Category.NOT_YET,
-            "spec.subnet.filters: the Machine must run in %s, but the matching subnets are in %s: let a subnet of its zone match, or correct the filters in a new template"
+            ("spec.subnet.filters: the Machine must run in %s, but the matching subnets are"
+                + " in %s: make a subnet in that zone match the filters, or correct the filters"
+                + " in a new template")
                 .formatted(zone.orElseThrow(), zones));
   }
 

@@ -104,7 +104,8 @@ public final class ScalingGroupDriver implements PartDriver {
     if (wanted.subnets().isEmpty()) {
       throw AwsFailures.exception(
           Category.NOT_YET,
-          "No subnet of the cluster fits: the zones of the pool must be among those that the AWSCluster lists");
+          "The cluster has no suitable subnet: the pool's zones must be among those that"
+              + " the AWSCluster lists");
     }
     return calls
         .autoScaling(
@@ -146,7 +147,7 @@ public final class ScalingGroupDriver implements PartDriver {
                         () ->
                             AwsFailures.exception(
                                 Category.NOT_FOUND,
-                                "Auto Scaling group " + name + " is not listed")))
+                                "Auto Scaling group " + name + " was not found in AWS")))
         .flatMap(
             group ->
                 update(attempt, wanted)

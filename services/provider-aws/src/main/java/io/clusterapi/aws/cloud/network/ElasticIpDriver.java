@@ -89,7 +89,7 @@ public final class ElasticIpDriver extends Ec2Driver {
             answer -> {
               if (answer.addresses().isEmpty()) {
                 throw AwsFailures.exception(
-                    Category.NOT_FOUND, "The address " + id + " is not listed");
+                    Category.NOT_FOUND, "The address " + id + " was not found in AWS");
               }
               String ip = answer.addresses().get(0).publicIp();
               return PartOutcome.ready(id, Map.of("publicIp", ip));

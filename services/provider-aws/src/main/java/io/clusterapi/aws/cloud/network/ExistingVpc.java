@@ -124,8 +124,8 @@ final class ExistingVpc {
   private static CloudException lacksRange(String id) {
     return AwsFailures.exception(
         Category.NOT_YET,
-        ("spec.network.vpc.ipv6: wanted an IPv4 and an IPv6 range in the VPC and in each subnet,"
-                + " found only one in %s: add the other range in AWS")
+        ("spec.network.vpc.ipv6: expected an IPv4 and an IPv6 range in the VPC and in each"
+            + " subnet, found only one in %s: add the other range in AWS")
             .formatted(id));
   }
 
@@ -150,7 +150,7 @@ final class ExistingVpc {
               if (!missing.isEmpty()) {
                 throw AwsFailures.exception(
                     Category.NOT_YET,
-                    "spec.network.subnets: wanted %s in VPC %s, found only %s: correct the list"
+                    "spec.network.subnets: expected %s in VPC %s, found only %s: correct the list"
                         .formatted(
                             missing,
                             vpc,

@@ -132,7 +132,7 @@ public final class RouteTableDriver extends Ec2Driver {
                     .orElseThrow(
                         () ->
                             AwsFailures.exception(
-                                Category.NOT_FOUND, "Route table " + id + " is not listed")));
+                                Category.NOT_FOUND, "Route table " + id + " was not found in AWS")));
   }
 
   /** The keys of the targets' parts, by destination. */
@@ -288,7 +288,7 @@ public final class RouteTableDriver extends Ec2Driver {
                 Sighting.drift(
                     seen.id(),
                     Map.of(),
-                    "The route of %s to %s has another target"
+                    "The route in %s to %s has an unexpected target"
                         .formatted(seen.id(), route.getKey())))
         .orElseGet(() -> Sighting.of(seen.id(), seen.presence(), Map.of()).proving(seen.proven()));
   }

@@ -64,7 +64,7 @@ final class ServiceLeftovers {
   private static CloudException changed(String vpc) {
     return AwsFailures.exception(
         Category.NOT_YET,
-        "Load balancers in %s were deleted while the provider listed them: it lists them again"
+        "Load balancers in %s were deleted while the provider was listing them: it will retry"
             .formatted(vpc));
   }
 

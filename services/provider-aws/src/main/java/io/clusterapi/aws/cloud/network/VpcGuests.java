@@ -58,7 +58,8 @@ final class VpcGuests {
               if (!guests.isEmpty()) {
                 throw AwsFailures.exception(
                     Category.IN_USE,
-                    "The VPC %s is still used by %s: delete these guests, or the security groups that they have left"
+                    ("The VPC %s is still used by %s: delete these clusters, or the"
+                        + " security groups that they left behind")
                         .formatted(vpc, String.join(", ", guests)));
               }
             })

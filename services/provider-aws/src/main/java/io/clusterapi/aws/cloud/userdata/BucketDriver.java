@@ -91,7 +91,7 @@ public final class BucketDriver implements PartDriver {
             failure ->
                 AwsFailures.exception(
                     Category.NOT_YET,
-                    "spec.s3Bucket.name: S3 does not know the bucket %s; the provider tries again"
+                    "spec.s3Bucket.name: S3 cannot find the bucket %s; the provider tries again"
                         .formatted(bucket.name())));
   }
 
@@ -155,8 +155,11 @@ public final class BucketDriver implements PartDriver {
         AwsFailures.exception(
             Category.ALREADY_EXISTS,
             (strangers.stream().allMatch(BucketMark::namesNoNamespace)
-                    ? "spec.s3Bucket.name: the bucket %s has another cluster's mark that names no namespace: upgrade and unpause that cluster, or choose another name"
-                    : "spec.s3Bucket.name: the bucket %s belongs to a cluster of another namespace: choose another name")
+                    ? "spec.s3Bucket.name: the bucket %s is used by another cluster whose"
+                          + " ownership marker, written by an earlier release, has no namespace:"
+                          + " upgrade and unpause that cluster, or choose another name"
+                    : "spec.s3Bucket.name: the bucket %s belongs to a cluster in another"
+                          + " namespace: choose another name")
                 .formatted(own.bucket()));
     Uni<?> withdrawal =
         marks.containsKey(own.key())
@@ -256,7 +259,8 @@ public final class BucketDriver implements PartDriver {
               if (!now.equals(marks.versions())) {
                 throw AwsFailures.exception(
                     Category.NOT_YET,
-                    "Another cluster has just changed the bucket %s; the provider writes its policy again"
+                    ("Another cluster has just changed the bucket %s; the provider will"
+                        + " write the bucket policy again")
                         .formatted(bucket));
               }
             });

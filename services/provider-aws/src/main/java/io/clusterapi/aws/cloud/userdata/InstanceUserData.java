@@ -96,7 +96,7 @@ public final class InstanceUserData {
     if (userData.length > UserData.LIMIT) {
       throw AwsFailures.exception(
           Category.INVALID,
-          "The bootstrap data has %d bytes, AWS takes at most %d as user data: %s"
+          "The bootstrap data has %d bytes, but AWS accepts at most %d bytes of user data: %s"
               .formatted(userData.length, UserData.LIMIT, remedy));
     }
     return UserData.encoded(userData);

@@ -83,7 +83,8 @@ public final class UserDataDriver implements PartDriver {
               if (chunks.size() > backend.mostChunks()) {
                 throw AwsFailures.exception(
                     Category.INVALID,
-                    "The bootstrap data is too large: it needs %d secrets, at most %d are used: shorten the files of the bootstrap configuration"
+                    ("The bootstrap data is too large: it needs %d secrets, but the limit"
+                        + " is %d: shorten the files in the bootstrap configuration")
                         .formatted(chunks.size(), backend.mostChunks()));
               }
               return Multi.createFrom()

@@ -55,7 +55,8 @@ public final class InstanceTypeCheck {
         offered ->
             zones.isEmpty()
                 ? question.unknown(
-                    "The subnet is none of the cluster's, and %s is offered in %s"
+                    ("The subnet is not one of the cluster's subnets, so its zone is"
+                        + " unknown; %s is offered in %s")
                         .formatted(type, offered),
                     "Check the subnet and its zone yourself")
                 : question.passed("AWS offers %s in %s".formatted(type, String.join(", ", zones))));

@@ -188,7 +188,7 @@ class AwsPagesTest {
 
     assertThatThrownBy(() -> await(endless))
         .isInstanceOf(CloudException.class)
-        .hasMessageContaining("DescribeVpcs: AWS's list has not ended after 200 pages");
+        .hasMessageContaining("DescribeVpcs: AWS returned more than 200 pages of results");
     assertThat(pages).hasValue(AwsPages.MOST_PAGES);
   }
 

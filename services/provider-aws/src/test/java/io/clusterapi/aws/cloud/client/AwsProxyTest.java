@@ -141,7 +141,7 @@ class AwsProxyTest {
             ProxyEnvironment.of(Map.of("HTTP_PROXY", "socks5://127.0.0.1:1080"))::proxyFor,
             List.of());
     try (AwsClients clients = clients(CLOUD, socks)) {
-      assertThatThrownBy(() -> call(clients)).hasStackTraceContaining("only uses http proxies");
+      assertThatThrownBy(() -> call(clients)).hasStackTraceContaining("supports only HTTP proxies");
     }
   }
 }
