@@ -34,7 +34,7 @@ final class StoredCredentials implements Credentials {
                         () ->
                             OperationFailure.throttled(
                                     "CredentialsNotFound",
-                                    "Wanted the AzureClusterIdentity %s/%s, found none: apply it"
+                                    "AzureClusterIdentity %s/%s does not exist: apply it"
                                         .formatted(namespace, name),
                                     Duration.ofSeconds(10))
                                 .untilChangeOf(CredentialChanges.identity(name))));

@@ -310,7 +310,7 @@ class ClusterOnSimulatorTest extends OnSimulator<AzureFixture> {
     AzureCluster cluster = AzureFixture.object(AzureCluster.class, CLUSTER);
     cluster.getSpec().controlPlaneEnabled = false;
     ProviderRun run = run(fixture.as(AzureFixture.IDENTITY), cluster, template());
-    untilSaid(run, "Ready", "without control plane is not supported");
+    untilSaid(run, "Ready", "without a control plane is not supported");
     assertThat(run.snapshot().operations()).isEmpty();
     assertThat(live()).isEmpty();
   }

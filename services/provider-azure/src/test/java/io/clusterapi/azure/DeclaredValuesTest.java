@@ -124,7 +124,7 @@ class DeclaredValuesTest extends OnSimulator<AzureFixture> {
     PoolRun pool = new PoolRun(provisioned(file), declared);
     pool.change(request -> request.setFailureDomains(List.of("1", "3")));
     pool.start(2);
-    pool.untilSaid("it has no ultra disks in zone 3");
+    pool.untilSaid("this VM size does not support ultra disks in zone 3");
 
     pool.change(request -> request.setFailureDomains(List.of("1", "2")));
 

@@ -57,7 +57,7 @@ class ScaleSetLimitsTest extends OnSimulator<AzureFixture> {
         .matches(failure -> !CloudException.is(failure, Category.THROTTLED));
     int before = lists();
     assertThatThrownBy(() -> instances("busy"))
-        .hasMessageContaining("throttles the calls for this");
+        .hasMessageContaining("is throttling requests for this");
     assertThat(instances("quiet")).isEqualTo(1);
     assertThat(lists()).isEqualTo(before + 1);
 

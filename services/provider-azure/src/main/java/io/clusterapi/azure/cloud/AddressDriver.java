@@ -35,7 +35,8 @@ final class AddressDriver extends DocumentDriver {
       throw AzureFailures.exception(
           Category.NOT_YET,
           "",
-          "Azure lists no sizes in the region, so the zones of a new address are unknown: check spec.location");
+          "Azure lists no VM sizes in the region, so the zones for a new IP address cannot be"
+              + " determined: check spec.location");
     }
     ObjectNode body = wanted.body().deepCopy();
     if (!offer.zones().isEmpty()) {

@@ -215,7 +215,8 @@ public final class ArmCalls {
                 AzureFailures.exception(
                     Category.NOT_YET,
                     "MissingSubscriptionRegistration",
-                    "The subscription shows no sizes before az provider register --namespace Microsoft.Compute"));
+                    "Azure lists no VM sizes for the subscription until you run az provider"
+                        + " register --namespace Microsoft.Compute"));
   }
 
   private Uni<List<ObjectNode>> listSizes(Account account, String location) {

@@ -164,7 +164,8 @@ abstract class ArmDriver implements PartDriver {
             taken -> {
               if (taken) {
                 throw AzureFailures.exception(
-                    Category.ENDED, "", id + " was deleted, and another owner uses its name");
+                    Category.ENDED, "", id +
+                        " was deleted, and a resource with another owner now has its name");
               }
             });
   }
@@ -201,7 +202,8 @@ abstract class ArmDriver implements PartDriver {
     return AzureFailures.exception(
         Category.NOT_YET,
         "",
-        "Azure is changing %s; the provider waits to remove values from it".formatted(id));
+        ("Azure is still updating %s; the provider waits before it removes settings that are no"
+                + " longer declared").formatted(id));
   }
 
   private PartOutcome underWay(String id, ObjectNode found) {
@@ -259,7 +261,7 @@ abstract class ArmDriver implements PartDriver {
 
   /** The reason why an operation failed, if Azure still has it. */
   protected Uni<String> reason(Account account, String operation) {
-    String unknown = "it does not say why";
+    String unknown = "no reason was given";
     if (operation == null || operation.isEmpty()) {
       return Uni.createFrom().item(unknown);
     }
@@ -360,7 +362,7 @@ abstract class ArmDriver implements PartDriver {
   protected static OperationFailure lookingAgain(String id) {
     return OperationFailure.throttled(
         "LookingAgain",
-        "Azure does not show %s; the provider looks again before it treats it as deleted"
+        "Azure did not find %s; the provider will check again before treating it as deleted"
             .formatted(id),
         LOOK_AGAIN);
   }

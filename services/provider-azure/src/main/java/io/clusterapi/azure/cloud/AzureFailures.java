@@ -56,7 +56,7 @@ public final class AzureFailures {
       Set.of("InvalidResourceReference", "ParentResourceNotFound");
 
   private static final String CLOSED_REGION_ADVICE =
-      " Choose another location for the cluster, or ask Azure's support for access to this one";
+      " Choose another location for the cluster, or ask Azure support for access to this one";
 
   private AzureFailures() {}
 
@@ -124,7 +124,7 @@ public final class AzureFailures {
         new CloudFailure(
             Category.THROTTLED,
             "",
-            action + ": Azure throttles the calls for this resource; the provider waits",
+            action + ": Azure is throttling requests for this resource; the provider waits",
             Optional.of(time)),
         null);
   }
@@ -201,7 +201,7 @@ public final class AzureFailures {
     String owner =
         cluster.isEmpty()
             ? "If nobody needs it, delete it. Otherwise"
-            : "It was made for a cluster named %s. While that cluster needs it,".formatted(cluster);
+            : "It was created for a cluster named %s. If that cluster still needs it,".formatted(cluster);
     return exception(
         Category.INVALID,
         "",

@@ -56,7 +56,8 @@ public final class AzureHostInventory implements HostInventory {
         throw failure;
       }
       LOG.warnf(
-          "The search of %s leaves out scale sets: allow Microsoft.Compute/virtualMachineScaleSets/read to find them",
+          "The search for cloud resources in %s skips scale sets: grant the permission"
+              + " Microsoft.Compute/virtualMachineScaleSets/read to include them",
           account);
       return List.of();
     }

@@ -101,7 +101,7 @@ public final class AzureHttp implements AutoCloseable {
             failure ->
                 new IllegalStateException(
                     "The storage account cannot be read: "
-                        + PlainWords.known(failure).orElse("its answer is not usable")));
+                        + PlainWords.known(failure).orElse("its response is invalid")));
   }
 
   private Uni<WholeAnswer> readRange(String blob, long first, long last) {

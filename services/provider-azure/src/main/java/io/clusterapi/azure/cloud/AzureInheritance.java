@@ -100,7 +100,8 @@ public final class AzureInheritance implements Inheritance {
             : arm.ours(attempt, found);
     if (!owned && !arm.mayUse(attempt, found)) {
       throw Inheritance.refusal(
-          "%s lacks upstream's tag of cluster %s, and the provider uses no such resource of others"
+          ("%s lacks the upstream provider's ownership tag for cluster %s, and the provider cannot"
+                  + " use a resource of this type that the cluster does not own")
               .formatted(id, upstreamObject.owner().cluster()));
     }
     Map<String, String> attributes = new HashMap<>(arm.attributes(found));
@@ -141,7 +142,8 @@ public final class AzureInheritance implements Inheritance {
     try {
       return Mapper.json().readTree(parameters);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the parameters of a part are unreadable", e);
+      throw new IllegalStateException(
+          "the stored parameters of a cloud resource cannot be parsed", e);
     }
   }
 }

@@ -42,12 +42,12 @@ final class ClientCertificate {
       X509Certificate certificate = Pem.certificate(pem);
       PrivateKey key = Pem.privateKey(pem, certificate.getPublicKey());
       if (!key.getAlgorithm().equals("RSA")) {
-        throw new IllegalArgumentException("wanted an RSA key, found " + key.getAlgorithm());
+        throw new IllegalArgumentException("expected an RSA key, found " + key.getAlgorithm());
       }
       return new ClientCertificate(certificate, key);
     } catch (PemException e) {
       throw new IllegalArgumentException(
-          "wanted PEM text with a certificate and its RSA key, but " + e.getMessage(), e);
+          "expected PEM text with a certificate and its RSA key, but " + e.getMessage(), e);
     }
   }
 
@@ -71,7 +71,8 @@ final class ClientCertificate {
       signature.update(signed.getBytes(StandardCharsets.US_ASCII));
       return signed + "." + encoded(signature.sign());
     } catch (GeneralSecurityException e) {
-      throw new IllegalArgumentException("wanted an RSA key that can sign, found another", e);
+      throw new IllegalArgumentException(
+          "expected an RSA key that can sign, but signing failed", e);
     }
   }
 
@@ -79,7 +80,7 @@ final class ClientCertificate {
     try {
       return encoded(MessageDigest.getInstance("SHA-1").digest(certificate.getEncoded()));
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("a certificate that was read has an encoding", e);
+      throw new IllegalStateException("cannot compute the thumbprint of the client certificate", e);
     }
   }
 

@@ -106,7 +106,7 @@ final class CloudConfigDriver implements PartDriver {
             found -> {
               if (found.isEmpty()) {
                 throw AzureFailures.exception(
-                    Category.NOT_FOUND, "", "Secret " + id + " is not there");
+                    Category.NOT_FOUND, "", "Secret " + id + " does not exist");
               }
               if (!ours(attempt, found.get())) {
                 return Uni.createFrom().item(ready);
@@ -238,7 +238,10 @@ final class CloudConfigDriver implements PartDriver {
               if (allowed == null || allowed.list == null || !allowed.list.contains(namespace)) {
                 throw OperationFailure.throttled(
                         CloudConfig.PASSWORD_NOT_LENT,
-                        "Secret %s needs the password of AzureClusterIdentity %s, which only the namespaces in its spec.allowedNamespaces.list may read: have %s added there, give the machines a managed identity, or supply that Secret"
+                        ("Secret %s needs the password of AzureClusterIdentity %s, which only the"
+                                + " namespaces in its spec.allowedNamespaces.list may read: have"
+                                + " %s added to that list, give the machines a managed identity,"
+                                + " or supply that Secret yourself")
                             .formatted(id(attempt), attempt.account().identity(), namespace),
                         Duration.ofSeconds(30))
                     .untilChangeOf(CredentialChanges.identity(name[1]));

@@ -165,7 +165,8 @@ class DocumentDriver extends ArmDriver {
     } else if (!absences.believed(neighbors)) {
       throw OperationFailure.throttled(
           "LookingAgain",
-          "Azure shows no other cluster in %s; the provider looks again before it deletes the group"
+          ("Azure lists no other cluster in resource group %s; the provider will check again before"
+                  + " deleting the group")
               .formatted(group),
           Absences.BELIEVED_AFTER);
     }
@@ -235,7 +236,7 @@ class DocumentDriver extends ArmDriver {
     if (compare && !state(found).equals("Succeeded")) {
       // As Azure advises: the next successful PUT repairs the state.
       return Sighting.drift(
-          part.id(), attributes, "The last change of %s failed".formatted(part.id()));
+          part.id(), attributes, "The last update of %s failed".formatted(part.id()));
     }
     return compare && !Documents.covers(found, wanted(part))
         ? Sighting.drift(part.id(), attributes, part.id() + " differs from what is declared")
@@ -247,7 +248,7 @@ class DocumentDriver extends ArmDriver {
       return Mapper.json().readValue(part.parameters(), Params.Document.class).body();
     } catch (JsonProcessingException e) {
       throw new IllegalStateException(
-          "the parameters of part " + part.key() + " are unreadable", e);
+          "the stored parameters of cloud resource " + part.key() + " are unreadable", e);
     }
   }
 }

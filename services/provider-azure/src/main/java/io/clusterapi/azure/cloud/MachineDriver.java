@@ -56,7 +56,8 @@ final class MachineDriver extends ArmDriver {
       throw AzureFailures.exception(
           Category.INVALID,
           "",
-          "The bootstrap data has %d bytes, Azure takes at most %d as custom data: move large files into the image, or download them in a command"
+          ("The bootstrap data is %d bytes, but Azure accepts at most %d as custom data: move large"
+                  + " files into the image, or download them in a command")
               .formatted(data.length, MOST_CUSTOM_DATA));
     }
     os.put("customData", Base64.getEncoder().encodeToString(data));

@@ -47,9 +47,9 @@ final class Registration {
                 AzureFailures.exception(
                     Category.UNAUTHORIZED,
                     "MissingSubscriptionRegistration",
-                    ("Subscription %s is not registered for %s, and %s may"
-                            + " not register it: run az provider register --namespace %s"
-                            + " --subscription %s")
+                    ("Subscription %s is not registered for %s, and %s lacks permission to"
+                             + " register it: run az provider register --namespace %s"
+                             + " --subscription %s")
                         .formatted(
                             subscription,
                             service,
@@ -63,7 +63,8 @@ final class Registration {
                         AzureFailures.exception(
                             Category.NOT_YET,
                             "",
-                            "Azure registers subscription %s for %s, which takes a minute or two"
+                            ("Azure is registering subscription %s for %s, which takes a minute or"
+                                    + " two")
                                 .formatted(subscription, service))));
   }
 }

@@ -73,7 +73,7 @@ public final class SecretLogin {
           case "podidentity" -> "UserAssignedMSI";
           default ->
               throw unusable(
-                  secret, "has an unknown AUTH_MODE: write workloadidentity or podidentity");
+                  secret, "has an unknown AUTH_MODE: use workloadidentity or podidentity");
         };
     return new Login(spec, "", values.origin());
   }
@@ -96,7 +96,9 @@ public final class SecretLogin {
                     && allows(identity.allowedNamespaces, secret.namespace()))) {
       throw unusable(
           secret,
-          "has neither %s nor %s. To use the provider's own identity, apply in that namespace an AzureClusterIdentity of type %s with the same name, client and tenant, and with %s in spec.allowedNamespaces.list"
+          ("has neither %s nor %s. To use the provider's own identity, apply in that namespace an"
+                  + " AzureClusterIdentity of type %s with the same name, clientID and tenantID,"
+                  + " and with %s in spec.allowedNamespaces.list")
               .formatted(PASSWORD, CERTIFICATE, spec.type, secret.namespace()));
     }
   }
@@ -111,7 +113,7 @@ public final class SecretLogin {
         .text(key)
         .filter(ID.asMatchPredicate())
         .orElseThrow(
-            () -> unusable(secret, "has no ID under the key %s: correct it".formatted(key)));
+            () -> unusable(secret, "has no valid ID under the key %s: correct it".formatted(key)));
   }
 
   private static OperationFailure unusable(CredentialSecret secret, String why) {

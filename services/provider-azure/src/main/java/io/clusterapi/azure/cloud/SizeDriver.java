@@ -55,7 +55,7 @@ final class SizeDriver extends LookedUpDriver {
             () ->
                 refused(
                     wanted,
-                    "the region %s does not offer it: choose another size%s"
+                    "the region %s does not offer this VM size: choose another size%s"
                         .formatted(wanted.location(), suggest(wanted, offer))));
   }
 
@@ -86,7 +86,7 @@ final class SizeDriver extends LookedUpDriver {
       throw AzureFailures.exception(
           Category.NO_CAPACITY,
           "NotAvailableForSubscription",
-          "%1$s in failure domain %2$s: %3$s offers the subscription no zone %2$s: %4$s"
+          "%1$s in failure domain %2$s: %3$s does not offer zone %2$s to this subscription: %4$s"
               .formatted(wanted.describe(), wanted.zone(), wanted.location(), remedy));
     }
   }
@@ -103,7 +103,7 @@ final class SizeDriver extends LookedUpDriver {
               if (!size.can(capability, wanted.zone())) {
                 throw refused(
                     wanted,
-                    "it has no %s%s, which %s needs: choose another size%s"
+                    "this VM size does not support %s%s, which %s needs: choose another size%s"
                         .formatted(
                             capability.words(),
                             wanted.zone().isEmpty() ? "" : " in zone " + wanted.zone(),
@@ -119,7 +119,7 @@ final class SizeDriver extends LookedUpDriver {
     if (found > 0 && found < least) {
       throw refused(
           wanted,
-          "it has %.1f %s, Kubernetes needs %.0f: choose a larger size"
+          "this VM size has %.1f %s, but Kubernetes needs at least %.0f: choose a larger size"
               .formatted(found, what, least));
     }
   }
@@ -136,13 +136,13 @@ final class SizeDriver extends LookedUpDriver {
       throw AzureFailures.exception(
           Category.NO_CAPACITY,
           "NotAvailableForSubscription",
-          "%s: the subscription may not use it in %s: %s%s"
+          "%s: the subscription may not use this VM size in %s: %s%s"
               .formatted(
                   wanted.describe(),
                   where,
                   SizeSeries.isRestricted(wanted.size())
                       ? "choose a size of a newer series"
-                      : "ask Azure's support for it, or choose another place or size",
+                      : "ask Azure support for access, or choose another region, zone or size",
                   suggest(wanted, offer)));
     }
   }

@@ -28,7 +28,7 @@ final class SshKeys {
       blob.putInt(TYPE.length).put(TYPE).putInt(LENGTH).put(point(key));
       return "ssh-ed25519 " + Base64.getEncoder().encodeToString(blob.array());
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has Ed25519", e);
+      throw new IllegalStateException("this JDK does not support Ed25519 keys", e);
     }
   }
 

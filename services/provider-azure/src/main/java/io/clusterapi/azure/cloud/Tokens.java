@@ -140,7 +140,7 @@ public final class Tokens {
                 AzureFailures.exception(
                     Category.UNAUTHORIZED,
                     ((ArmFailure) failure).code(),
-                    "Azure refused %s a token: %s"
+                    "Azure rejected the token request of %s: %s"
                         .formatted(
                             CredentialSecret.describe(account), firstLine(failure.getMessage()))));
   }
@@ -250,7 +250,7 @@ public final class Tokens {
               try {
                 return Files.readString(Path.of(path));
               } catch (IOException e) {
-                throw missing("The certificate of spec.certPath %s cannot be read".formatted(path));
+                throw missing("The certificate at spec.certPath %s cannot be read".formatted(path));
               }
             });
   }

@@ -43,7 +43,7 @@ public final class Identities {
     ObjectReference reference = reference(cluster);
     if (reference == null || reference.name == null) {
       return refuse(
-          Unsupported.REASON, "spec.identityRef: wanted an AzureClusterIdentity, found none");
+          Unsupported.REASON, "spec.identityRef: expected an AzureClusterIdentity, found none");
     }
     if (isForeign(cluster)) {
       return denial(cluster, snapshot).flatMap(message -> refuse(NOT_ALLOWED, message));
@@ -52,7 +52,7 @@ public final class Identities {
     if (identity.isEmpty()) {
       return refuse(
           "CredentialsNotFound",
-          "Wanted the AzureClusterIdentity %s, found none of that name: apply it"
+          "AzureClusterIdentity %s does not exist: apply it"
               .formatted(reference.name));
     }
     AllowedNamespaces allowed = identity.get().getSpec().allowedNamespaces;

@@ -33,7 +33,7 @@ final class OpenRanges {
             open -> !failed.adopted() && failed.key().equals(PartKeys.subnet(open.getValue().name)))
         .map(
             open ->
-                " If the default does not fit, set a range in %s.cidrBlocks"
+                " If the default range does not fit the network, set a range in %s.cidrBlocks"
                     .formatted(open.getKey()))
         .findFirst()
         .orElse("");

@@ -46,7 +46,7 @@ public final class PoolMachineViews implements ClusterPlanner {
       Note listed =
           Note.of(
               LifecycleReason.InstancesListed,
-              "AzureMachinePool %s lists the instance",
+              "AzureMachinePool %s reports this instance in its scale set",
               pool.getMetadata().getName());
       for (InstanceStatus instance : instances(pool)) {
         String name =
@@ -64,7 +64,8 @@ public final class PoolMachineViews implements ClusterPlanner {
         }
       }
     }
-    Note ended = Note.of(LifecycleReason.InstancesListed, "The instance has left its scale set");
+    Note ended = Note.of(LifecycleReason.InstancesListed,
+        "The instance is no longer in its scale set");
     left.values().stream()
         .filter(view -> Marks.owner(view, OWNER).isPresent() && !Marks.deleting(view))
         .forEach(view -> effects.add(new Effect.Delete(view, ended)));

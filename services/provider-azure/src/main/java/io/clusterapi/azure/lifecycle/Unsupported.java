@@ -42,17 +42,18 @@ final class Unsupported {
 
   private static Optional<String> missing(AzureClusterSpec spec) {
     if (spec == null || empty(spec.subscriptionID)) {
-      return Optional.of("spec.subscriptionID: wanted the ID of an Azure subscription, found none");
+      return Optional.of(
+          "spec.subscriptionID: expected the ID of an Azure subscription, found none");
     }
     if (empty(spec.location)) {
       return Optional.of(
-          "spec.location: wanted an Azure region, for example westeurope, found none");
+          "spec.location: expected an Azure region, for example westeurope, found none");
     }
     NetworkSpec network = spec.networkSpec;
     if (network == null || network.apiServerLB == null || network.subnets == null) {
       return Optional.of(
-          "spec.networkSpec: wanted subnets and a load balancer of the API server, found none:"
-              + " apply the object again to have them filled in");
+          "spec.networkSpec: expected subnets and an API server load balancer, found none: apply"
+              + " the object again to fill in the defaults");
     }
     return network.subnets.stream()
         .filter(
@@ -63,7 +64,7 @@ final class Unsupported {
         .findFirst()
         .map(
             subnet ->
-                "spec.networkSpec.subnets: wanted an IPv4 range in cidrBlocks of %s, found none"
+                "spec.networkSpec.subnets: expected an IPv4 range in cidrBlocks of %s, found none"
                     .formatted(subnet.name));
   }
 

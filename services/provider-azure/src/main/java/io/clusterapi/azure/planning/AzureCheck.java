@@ -123,7 +123,7 @@ public final class AzureCheck implements CheckRules {
               .question(
                   Subjects.NETWORK,
                   "spec.networkSpec.subnets",
-                  "Create them, or name the network's own subnets");
+                  "Create the subnets, or specify subnets that exist in the network");
       probes.add(
           Probe.of(
               question,
@@ -137,10 +137,10 @@ public final class AzureCheck implements CheckRules {
               missing ->
                   missing.isEmpty()
                       ? question.passed(
-                          "The network %s is new, or has its subnets"
+                          "The network %s will be created, or already has the declared subnets"
                               .formatted(place.networkName()))
                       : question.failed(
-                          "The network %s exists, and lacks %s"
+                          "The network %s exists, but lacks the subnets %s"
                               .formatted(place.networkName(), String.join(", ", missing)))));
     }
     for (Sketch sketch : machines) {
@@ -164,7 +164,7 @@ public final class AzureCheck implements CheckRules {
         site.question(
             Subjects.IMAGE,
             prefix(site) + "image",
-            "Name another image, or choose a Kubernetes version that has one");
+            "Specify another image, or choose a Kubernetes version that has a default image");
     String region =
         "/subscriptions/%s/providers/Microsoft.Compute/locations/%s"
             .formatted(place.subscription(), place.location());
@@ -185,7 +185,7 @@ public final class AzureCheck implements CheckRules {
           any ->
               question.unknown(
                   "The check cannot look up " + name,
-                  "Name a fixed version, or check the image yourself"));
+                  "Specify an exact image version, or verify the image yourself"));
     }
     String path = (id.matches(OWN) ? "" : region) + name.replaceFirst("(?i)/versions/latest$", "");
     Params.Size size = sketch.all(PartKeys.SIZE, Params.Size.class).findFirst().orElseThrow();
@@ -197,7 +197,7 @@ public final class AzureCheck implements CheckRules {
           Stream<String> others = answer.alternatives().stream();
           if (!answer.exists()) {
             return question.failed(
-                "Wanted the image %s in %s, found none".formatted(name, place.location()),
+                "The image %s does not exist in %s".formatted(name, place.location()),
                 Alternatives.describe(". The image has the versions ", others));
           }
           return answer.unbootable().isEmpty()

@@ -67,8 +67,8 @@ public final class AzureQuotas {
                       .field()
                       .unknown(
                           Subjects.QUOTA,
-                          "Not checked. Azure lists no quota of " + name,
-                          "Look it up in Azure's portal"));
+                          "Not checked. Azure lists no quota for " + name,
+                          "Look up the quota in the Azure portal"));
     }
   }
 
@@ -185,7 +185,7 @@ public final class AzureQuotas {
                     new Quota(other.family(), "").findLeft(found.usages()).orElse(0L) >= needed)
             .map(Size::name);
     return SizeSeries.isRestricted(size.get().name())
-        ? "Azure grants no more quota for this series. Choose a newer size"
+        ? "Azure grants no more quota for this VM series. Choose a newer size"
             + Alternatives.suchAs(others)
         : usual + Alternatives.describe(". Other sizes have enough quota, such as ", others);
   }

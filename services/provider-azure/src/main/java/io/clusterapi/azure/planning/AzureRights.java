@@ -35,7 +35,8 @@ public final class AzureRights {
           "aks-placement",
           "aks-monitoring");
 
-  private static final String ASSIGN = "Assign the role of: clusterctl generate policy -f FILE";
+  private static final String ASSIGN =
+      "Assign the role printed by: clusterctl generate policy -f FILE";
 
   private static final String SCALE_SETS = "Microsoft.Compute/virtualMachineScaleSets/";
   private static final String NETWORKS = "Microsoft.Network/virtualNetworks/";
@@ -147,7 +148,7 @@ public final class AzureRights {
           return lacking.stream().anyMatch(certain::contains)
               ? question.failed(found)
               : question.unknown(
-                  found, "Check the roles on the existing resources that the files name");
+                  found, "Check the roles on the existing resources that the manifests reference");
         });
   }
 

@@ -60,6 +60,6 @@ final class Json {
       map.forEach((key, one) -> object.set((String) key, node(one)));
       return object;
     }
-    throw new IllegalArgumentException("no document form for " + value.getClass());
+    throw new IllegalArgumentException("cannot convert to JSON: " + value.getClass());
   }
 }

@@ -132,7 +132,7 @@ public final class PoolParts {
   public Optional<String> misplacement(Parts known) {
     if (!spec.location.replace(" ", "").equalsIgnoreCase(place.location())) {
       return Optional.of(
-          "spec.location: wanted %s, the region of the AzureCluster, found %s"
+          "spec.location: expected %s, the region of the AzureCluster, found %s"
               .formatted(place.location(), spec.location));
     }
     for (NetworkInterface wanted : interfaces()) {
@@ -148,7 +148,8 @@ public final class PoolParts {
         .filter(zones -> !zones.equals(zones()))
         .map(
             zones ->
-                "spec.failureDomains of the MachinePool: the scale set keeps its zones %s, found %s: set them back, or create another pool"
+                ("spec.failureDomains of the MachinePool: the scale set's zones %s cannot be"
+                        + " changed, found %s: set them back, or create another pool")
                     .formatted(zones, zones()));
   }
 

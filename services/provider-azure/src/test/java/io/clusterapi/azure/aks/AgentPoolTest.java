@@ -179,7 +179,7 @@ class AgentPoolTest extends PoolContract<AgentPoolFixture> {
   void aVersionWaitsForTheControlPlaneAndAnAutomaticUpgradeStays() {
     PoolRun pool = running(USER, 1);
     pool.requestVersion("v1.36.1");
-    pool.untilSaid("1.36.1 waits for the control plane, which runs 1.36.0");
+    pool.untilSaid("1.36.1 until the control plane, which runs 1.36.0");
     pool.scale(2);
     assertThat(AsoAdapters.FAMILY.firstPools().findLagging("1.37", run.snapshot())).isEmpty();
     assertThat(AsoAdapters.FAMILY.firstPools().findLagging("1.38", run.snapshot())).isPresent();
@@ -290,7 +290,7 @@ class AgentPoolTest extends PoolContract<AgentPoolFixture> {
     PoolRun counted = start("counted", USER + "count: 3", 1);
     publishOwner("counted", same -> {});
     counted.untilSaid("spec.resources[0].spec.count is 3, but MachinePool counted declares 1");
-    new PoolRun(run, agentPool("other", "stray", USER)).untilSaid("names ManagedCluster other");
+    new PoolRun(run, agentPool("other", "stray", USER)).untilSaid("references ManagedCluster other");
     assertThat(writes()).isZero();
 
     PoolRun pool = start("work", USER, 1);
@@ -300,7 +300,7 @@ class AgentPoolTest extends PoolContract<AgentPoolFixture> {
         "work", meta -> meta.setAnnotations(Map.of(Groups.RESTARTED_AT_ANNOTATION, "now")));
     pool.untilSaid("AKS cannot restart MachinePool work");
     pool.change(request -> request.setFailureDomains(List.of("1")));
-    pool.untilSaid("AKS keeps the pool in the zones [2]");
+    pool.untilSaid("AKS cannot change the pool's zones [2]");
   }
 
   @Test
@@ -314,7 +314,7 @@ class AgentPoolTest extends PoolContract<AgentPoolFixture> {
     run = provisioned(AgentPoolFixture.declare(pool).toArray(HasMetadata[]::new));
     run.during(A_WHILE);
 
-    assertThat(report("work").getReady().getMessage()).contains("names Secret mine");
+    assertThat(report("work").getReady().getMessage()).contains("references Secret mine");
     assertThat(made(POOLS)).isOne();
   }
 

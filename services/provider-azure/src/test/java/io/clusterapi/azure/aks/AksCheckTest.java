@@ -169,7 +169,7 @@ class AksCheckTest extends CheckContract<AgentPoolFixture> {
         PLANE + "version",
         "does not offer 1.35.99");
     assertFailed(check(files("", "vmSize: Standard_Z9")), size, "Standard_Z9");
-    assertFailed(check(files("location: westus", "availabilityZones: ['2']")), size, "no zone 2");
+    assertFailed(check(files("location: westus", "availabilityZones: ['2']")), size, "does not offer zone 2");
     assertFailed(
         check(files("", "vmSize: Standard_A4_v2, osDiskType: Ephemeral")), size, "osDiskType");
   }
@@ -201,7 +201,7 @@ class AksCheckTest extends CheckContract<AgentPoolFixture> {
     List<HasMetadata> objects = files("", "");
     objects.set(0, holder(AzureASOManagedCluster.class, "demo", skipped));
     assertFailed(
-        check(objects), "AzureASOManagedCluster spec.resources[0].metadata.name", "found none");
+        check(objects), "AzureASOManagedCluster spec.resources[0].metadata.name", "does not exist");
   }
 
   @Test

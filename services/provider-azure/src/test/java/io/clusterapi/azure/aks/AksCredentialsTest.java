@@ -227,7 +227,7 @@ class AksCredentialsTest extends OnAks {
   void anEditedSecretCountsAtOnceButMovesNoCluster() {
     fixture.setCredential("AZURE_SUBSCRIPTION_ID", "not an ID");
     ProviderRun run = begin("");
-    untilSaid(run, "has no ID under the key AZURE_SUBSCRIPTION_ID");
+    untilSaid(run, "has no valid ID under the key AZURE_SUBSCRIPTION_ID");
     set(run, "AZURE_SUBSCRIPTION_ID", AksFixture.SUBSCRIPTION_ID);
     settle(run);
     set(run, "AZURE_CLIENT_SECRET", "mistyped");
@@ -236,7 +236,7 @@ class AksCredentialsTest extends OnAks {
     run.during(A_ROUND);
     set(run, "AZURE_CLIENT_SECRET", "simulated-password");
     set(run, "AZURE_SUBSCRIPTION_ID", "00000000-0000-0000-0000-000000000009");
-    untilSaid(run, "and stay there");
+    untilSaid(run, "and cannot be moved");
     run.during(A_ROUND);
     assertThat(made(AksFixture.CLUSTERS)).isOne();
     run.delete();

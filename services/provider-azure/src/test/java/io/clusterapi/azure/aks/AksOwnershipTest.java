@@ -125,7 +125,7 @@ class AksOwnershipTest extends OnAks {
     declare(
         run,
         "tags: {team: b}, operatorSpec: {secrets: {adminCredentials: {name: demo-admin, key: a}}}");
-    untilSaid(run, "lacks the tag");
+    untilSaid(run, "lacks the ownership tag");
     assertThat(calls("containerservice:POST managedClusters/listClusterAdminCredential")).isOne();
     remove(run);
     assertThat(calls(PUT)).isEqualTo(2);

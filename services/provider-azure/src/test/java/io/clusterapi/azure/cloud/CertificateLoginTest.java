@@ -164,7 +164,7 @@ class CertificateLoginTest {
   void withASlowClockAzuresRefusalIsReported() {
     Clock slow = Clock.fixed(Instant.now().minus(Duration.ofHours(1)), ZoneOffset.UTC);
     assertThatThrownBy(() -> token(ClientCertificateTest.pem(), slow))
-        .hasMessageContaining("Azure refused AzureClusterIdentity default/id a token")
+        .hasMessageContaining("Azure rejected the token request of AzureClusterIdentity default/id")
         .hasMessageContaining("valid time range");
   }
 

@@ -82,7 +82,7 @@ final class AgentPoolDriver implements PartDriver {
                     .orElseThrow(
                         () ->
                             AzureFailures.exception(
-                                Category.NOT_FOUND, "", "AKS does not show agent pool " + id)));
+                                Category.NOT_FOUND, "", "AKS does not list agent pool " + id)));
   }
 
   @Override
@@ -111,7 +111,7 @@ final class AgentPoolDriver implements PartDriver {
   private static OperationFailure busy(String id) {
     return OperationFailure.throttled(
         PartGraph.AWAITING_READS,
-        "Agent pool %s waits until AKS has ended its operation".formatted(AgentPool.nameOf(id)),
+        "Agent pool %s is waiting for AKS to finish its current operation".formatted(AgentPool.nameOf(id)),
         LOOK_AGAIN);
   }
 

@@ -103,7 +103,8 @@ record AgentPoolSighting(PartWatchRequest part, FoundAgentPool found, JsonNode o
     }
     if (!unfinished) {
       return found.needsSpare(wanted) && AgentPool.hasAutoscaler(found.profile())
-          ? "AKS keeps the last machine of System pool %s until its autoscaler adds another. If this lasts, raise the autoscaler's limits"
+          ? ("AKS keeps the last machine of System pool %s until its autoscaler adds another. If"
+                    + " this persists, raise the autoscaler's limits")
               .formatted(name)
           : "";
     }
@@ -119,7 +120,7 @@ record AgentPoolSighting(PartWatchRequest part, FoundAgentPool found, JsonNode o
         hasFailed() && error.isObject()
             ? CloudFailure.withoutRequestIds(
                 error.path("code").asText() + ": " + error.path("message").asText())
-            : "Azure's activity log has the cause";
+            : "See the Azure activity log for the cause";
     return "The last operation of agent pool %s has failed, and the provider will try again. %s"
         .formatted(
             AgentPool.nameOf(part.id()),

@@ -68,7 +68,8 @@ final class AksKubeconfigDriver extends KubeconfigDriver {
                 throw AzureFailures.exception(
                     Category.NOT_YET,
                     "",
-                    "Azure shows no %s with this object's tag, so the provider fetches no kubeconfig"
+                    ("%s does not exist in Azure or lacks this object's ownership tag, so the"
+                            + " provider cannot fetch its kubeconfig")
                         .formatted(wanted.cluster()));
               }
               return Multi.createFrom()
@@ -139,7 +140,10 @@ final class AksKubeconfigDriver extends KubeconfigDriver {
               if (allowed == null || allowed.list == null || !allowed.list.contains(namespace)) {
                 throw OperationFailure.throttled(
                         CloudConfig.PASSWORD_NOT_LENT,
-                        "Without local accounts it needs a token of AzureClusterIdentity %s, which only the namespaces in its spec.allowedNamespaces.list may read: have %s added there, or enable local accounts"
+                        ("With local accounts disabled, the kubeconfig needs a token of"
+                                + " AzureClusterIdentity %s, which only the namespaces in its"
+                                + " spec.allowedNamespaces.list may read: have %s added to that"
+                                + " list, or enable local accounts")
                             .formatted(account.identity(), namespace),
                         Duration.ofMinutes(1))
                     .untilChangeOf(CredentialChanges.identity(name[1]));

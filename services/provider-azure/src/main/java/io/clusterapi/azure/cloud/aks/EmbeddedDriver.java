@@ -149,7 +149,8 @@ abstract class EmbeddedDriver implements PartDriver {
     if (wanted.policy() == Policy.SKIP || !owned) {
       throw OperationFailure.throttled(
           "NotFound",
-          "%s does not exist, and this object may only read it: create it, or correct its name"
+          ("%s does not exist, and this object only references it: create it in Azure,"
+                  + " or correct its name")
               .formatted(wanted.id()),
           Duration.ofSeconds(30));
     }
@@ -366,7 +367,7 @@ abstract class EmbeddedDriver implements PartDriver {
       return Sighting.broken(
           id,
           "ProvisioningFailed",
-          "Azure's deletion failed, and the provider repeats it: " + cause(operation));
+          "The deletion failed in Azure, and the provider will retry it: " + cause(operation));
     }
     boolean owned =
         type.tagged() ? hasMark(found, part.mark()) : known(part, AksParams.MANAGED).equals("true");
@@ -418,7 +419,7 @@ abstract class EmbeddedDriver implements PartDriver {
     JsonNode error = operation.path("error");
     String cause =
         error.isEmpty()
-            ? "Azure does not say why"
+            ? "Azure gave no reason"
             : CloudFailure.withoutRequestIds(
                 error.path("code").asText() + ": " + error.path("message").asText());
     return cause.substring(0, Math.min(cause.length(), LONGEST_CAUSE));
@@ -444,13 +445,13 @@ abstract class EmbeddedDriver implements PartDriver {
     return AzureFailures.exception(
         Category.NOT_YET,
         "",
-        "%s is in the state %s; the provider waits for its end".formatted(id, state(found)));
+        "%s is in the state %s; the provider waits for the operation to finish".formatted(id, state(found)));
   }
 
   static OperationFailure lookingAgain(String id) {
     return OperationFailure.throttled(
         PartGraph.AWAITING_READS,
-        "Azure's answers may lag, so the provider reads %s again".formatted(id),
+        "Azure's responses may be stale, so the provider will read %s again".formatted(id),
         Absences.BELIEVED_AFTER);
   }
 

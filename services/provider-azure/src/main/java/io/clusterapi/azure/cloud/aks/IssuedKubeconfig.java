@@ -34,7 +34,7 @@ public record IssuedKubeconfig(String text, String cluster, String server, Strin
       throw AzureFailures.exception(
           Category.NOT_YET,
           "",
-          "AKS has answered without a readable kubeconfig; the provider asks again");
+          "AKS returned no readable kubeconfig; the provider will request it again");
     }
   }
 

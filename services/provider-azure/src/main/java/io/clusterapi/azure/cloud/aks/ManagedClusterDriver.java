@@ -71,7 +71,8 @@ public final class ManagedClusterDriver extends EmbeddedDriver {
                 throw AzureFailures.exception(
                     Category.INVALID,
                     "",
-                    "spec.version is %s, but from %s AKS offers %s: declare an offered version"
+                    ("spec.version is %s, but for a cluster at version %s AKS offers %s: declare an"
+                            + " offered version")
                         .formatted(
                             wanted.version(),
                             running,

@@ -200,7 +200,8 @@ public final class AgentPoolController<P extends HasMetadata, C extends HasMetad
                 found ->
                     found.isLeaving()
                         ? found.findNeed(parts, adapter)
-                        : Optional.of("The provider checks that another System pool stays"));
+                        : Optional.of(
+                            "Checking that the cluster will still have another System pool"));
     return Optional.of(
         new PoolTerms(
             "aks",

@@ -90,7 +90,7 @@ final class AksInquiry {
       strays.add(
           reference.failed(
               Subjects.MANIFEST,
-              "Wanted an existing %s, found a reference to %s %s"
+              "Expected an existing %s, found a reference to %s %s"
                   .formatted(type.getSimpleName(), target.kind(), target.name()),
               "Add the object, or correct the reference"));
     }

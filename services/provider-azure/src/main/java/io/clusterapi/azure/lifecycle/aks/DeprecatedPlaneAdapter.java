@@ -111,7 +111,9 @@ final class DeprecatedPlaneAdapter implements AksPlaneAdapter<AzureManagedContro
                     .noneMatch(range -> Cidrs.contains(range, address + "/32")))
         .map(
             address ->
-                "spec.dnsServiceIP is %s, but the Cluster's Services have the ranges %s: set spec.clusterNetwork.services.cidrBlocks to a range with that address"
+                ("spec.dnsServiceIP is %s, but the Cluster's Service CIDRs are %s: set"
+                        + " spec.clusterNetwork.services.cidrBlocks to a range that contains that"
+                        + " address")
                     .formatted(address, services));
   }
 

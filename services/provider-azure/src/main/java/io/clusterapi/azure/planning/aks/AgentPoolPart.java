@@ -31,7 +31,7 @@ public record AgentPoolPart(
   private Optional<String> findMismatch(EmbeddedResource parent) {
     if (!resource.credentialSecret().equals(parent.credentialSecret())) {
       return Optional.of(
-          "%s names Secret %s, but %s has Secret %s: name the same credentials for both"
+          "%s references Secret %s, but %s uses Secret %s: use the same credentials for both"
               .formatted(
                   resource.field("metadata.annotations"),
                   resource.credentialSecret(),
@@ -44,7 +44,7 @@ public record AgentPoolPart(
           .filter(id -> !id.equalsIgnoreCase(cluster.references().id(parent)))
           .map(
               id ->
-                  "%s leads to %s: name this Cluster's %s"
+                  "%s resolves to %s: set it to this Cluster's %s"
                       .formatted(resource.field("spec.owner"), id, parent));
     } catch (References.Unresolved unknown) {
       return Optional.of(unknown.getMessage()).filter(any -> unknown.isMistake());
@@ -96,7 +96,7 @@ public record AgentPoolPart(
         .filter(running -> AgentPool.isNewer(launchVersion(), running))
         .map(
             running ->
-                "The pool's version %s waits for the control plane, which runs %s"
+                "The pool cannot use version %s until the control plane, which runs %s, is upgraded"
                     .formatted(launchVersion(), running));
   }
 
@@ -157,7 +157,8 @@ public record AgentPoolPart(
         .filter(kept -> !wanted.isEmpty() && !kept.equals(wanted))
         .map(
             kept ->
-                "spec.failureDomains of the MachinePool: wanted %s, but AKS keeps the pool in the zones %s: name those, or create another pool"
+                ("spec.failureDomains of the MachinePool: found %s, but AKS cannot change the"
+                        + " pool's zones %s: set them back, or create another pool")
                     .formatted(wanted, kept));
   }
 

@@ -128,7 +128,7 @@ public record AksCheck(
               .field("")
               .failed(
                   Subjects.MANIFEST,
-                  "AKS needs a pool of mode System, and the files have none",
+                  "AKS needs a pool of mode System, and the manifests have none",
                   "Add such a pool with its MachinePool"));
     }
     return all;
@@ -201,8 +201,9 @@ public record AksCheck(
               .loginField()
               .unknown(
                   Subjects.RIGHTS,
-                  "Not checked, because two Secrets share the work",
-                  "Compare their roles with: clusterctl generate policy -f FILE"));
+                  "Not checked, because the infrastructure cluster and the control plane use"
+                      + " different credential Secrets",
+                  "Compare their roles with the output of: clusterctl generate policy -f FILE"));
     }
     if (managed().spec().path("disableLocalAccounts").asBoolean()) {
       probes.add(probeAdministrator(id, needed));

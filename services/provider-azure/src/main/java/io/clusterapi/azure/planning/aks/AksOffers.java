@@ -47,7 +47,7 @@ public record AksOffers(Account account, String location) {
         new Question(
             Subjects.VERSION,
             field,
-            "Choose a version of: az aks get-versions --location " + location);
+            "Choose a version listed by: az aks get-versions --location " + location);
     String wanted = version.replaceFirst("^v", "");
     String path =
         "/providers/%s/locations/%s/kubernetesVersions?api-version=%s"

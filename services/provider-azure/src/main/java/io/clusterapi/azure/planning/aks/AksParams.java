@@ -132,7 +132,7 @@ public final class AksParams {
           : Optional.of(Mapper.json().readValue(parameters, type));
     } catch (JsonProcessingException e) {
       throw new IllegalStateException(
-          "the stored parameters do not fit " + type.getSimpleName(), e);
+          "the stored parameters cannot be parsed as " + type.getSimpleName(), e);
     }
   }
 }

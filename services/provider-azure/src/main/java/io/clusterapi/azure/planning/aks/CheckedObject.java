@@ -81,7 +81,8 @@ public record CheckedObject(String kind, String name, Declaration declaration) {
             field,
             type == ArmType.MANAGED_CLUSTER
                 ? "Choose another name or resource group"
-                : "Choose another name, or use it with the annotation serviceoperator.azure.com/reconcile-policy: skip");
+                : "Choose another name, or use the existing resource with the annotation"
+                      + " serviceoperator.azure.com/reconcile-policy: skip");
     return Optional.of(
         Probe.of(
             question,
@@ -99,7 +100,7 @@ public record CheckedObject(String kind, String name, Declaration declaration) {
                         .isPresent()
                     ? question.failed(id + " exists and does not belong to this object")
                     : question.passed(
-                        "The name of %s is free, or this object's own".formatted(resource))));
+                        "The name of %s is available, or already belongs to this object".formatted(resource))));
   }
 
   Probe<?> probeExistence(FieldRef field, ArmType type, String id) {
@@ -115,6 +116,6 @@ public record CheckedObject(String kind, String name, Declaration declaration) {
         found ->
             found.isPresent()
                 ? question.passed("Found " + id)
-                : question.failed("Wanted %s, found none".formatted(id)));
+                : question.failed("%s does not exist".formatted(id)));
   }
 }

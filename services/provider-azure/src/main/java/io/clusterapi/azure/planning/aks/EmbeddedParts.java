@@ -108,7 +108,8 @@ public final class EmbeddedParts {
         .map(
             named ->
                 Hindrance.mistake(
-                    "%s names subscription %s, but the resources are in %s and stay there: correct the Secret"
+                    ("%s specifies subscription %s, but the resources are in %s and cannot be"
+                            + " moved: correct the Secret")
                         .formatted(
                             declaration.login().identity(), named, declaration.subscription())));
   }
@@ -148,7 +149,7 @@ public final class EmbeddedParts {
                   AksParams.VACANCY_KIND,
                   new AksParams.Vacancy(id, type, usesExisting))
               .lookedUp());
-      Optional<Hindrance> unknown = Hindrance.of(vacancy, "a search for its name");
+      Optional<Hindrance> unknown = Hindrance.of(vacancy, "a check that its name is available");
       if (unknown.isPresent()) {
         complete = false;
         return unknown;
@@ -192,13 +193,14 @@ public final class EmbeddedParts {
         && wanted.policy() != Policy.SKIP) {
       return Optional.of(
           Hindrance.mistake(
-              "%s lacks the tag %s=%s, so the provider neither changes nor deletes it. If it belongs to this cluster, set the tag"
+              ("%s lacks the ownership tag %s=%s, so the provider neither changes nor deletes it."
+                      + " If it belongs to this cluster, set the tag")
                   .formatted(part.id(), AzureTags.OWNER_UID, declaration.mark())));
     }
     if (AksParams.isTrue(part, AksParams.STOPPED)) {
       return Optional.of(
           new Hindrance(
-              "ManagedClusterStopped", "somebody has stopped it: run az aks start", true));
+              "ManagedClusterStopped", "the AKS cluster was stopped: run az aks start", true));
     }
     String cause = part.attribute(AksParams.FAILURE);
     if (plain.filter(Hindrance::failure).isEmpty()
@@ -207,8 +209,8 @@ public final class EmbeddedParts {
           new Hindrance(
               "ProvisioningFailed",
               cause.isEmpty()
-                  ? "a change by Azure or by another client has failed: see Azure's activity log"
-                  : "Azure's operation failed, and the provider repeats it: " + cause,
+                  ? "a change by Azure or by another client has failed: see the Azure activity log"
+                  : "the Azure operation failed, and the provider will retry it: " + cause,
               true));
     }
     // A resource serves while it is updated.

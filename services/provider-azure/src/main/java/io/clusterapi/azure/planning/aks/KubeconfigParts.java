@@ -55,7 +55,8 @@ public final class KubeconfigParts {
     if (!place.name().startsWith(cluster + "-")) {
       mistakes.add(
           Hindrance.mistake(
-              "%s names Secret %s, which another cluster may need: begin the name with %s-"
+              ("%s specifies Secret %s, which could conflict with another cluster's: begin the name"
+                      + " with %s-")
                   .formatted(place.field(), place.name(), cluster)));
     } else if (access == AksParams.Access.ADMIN && fact(AksParams.LOCAL_ACCOUNTS).equals("false")) {
       mistakes.add(

@@ -38,7 +38,8 @@ public record ManagedClusterPart(
     Optional<String> id = aks.part().map(PartState::id);
     if (id.isPresent() && !id.get().equalsIgnoreCase(plain.id())) {
       throw new References.Unresolved(
-          "%s leads to %s, but the cluster is %s and cannot move: declare its group as before"
+          ("%s resolves to %s, but the cluster is %s and cannot be moved: restore the previous"
+                  + " resource group")
               .formatted(resource.field("spec.owner"), plain.id(), id.get()),
           true);
     }

@@ -72,12 +72,13 @@ public final class References {
     EmbeddedResource resource = entry.resource;
     if (subscription.isEmpty()) {
       throw new Unresolved(
-          "waiting for the subscription in " + entry.holder.login().identity(), false);
+          "waiting for the subscription ID from " + entry.holder.login().identity(), false);
     }
     String parent = resource.owner().map(this::id).orElse("/subscriptions/" + subscription);
     if (!subscriptionOf(parent).equalsIgnoreCase(subscription)) {
       throw new Unresolved(
-          "%s is in subscription %s, but the credentials are for %s: name an owner and credentials of one subscription"
+          ("%s is in subscription %s, but the credentials are for %s: use an owner and credentials"
+                  + " from the same subscription")
               .formatted(resource.field("spec.owner"), subscriptionOf(parent), subscription),
           true);
     }
@@ -94,7 +95,8 @@ public final class References {
         .orElseThrow(
             () ->
                 new Unresolved(
-                    "%s names %s %s, which neither the infrastructure cluster nor the control plane declares: declare it, or give its armId"
+                    ("%s references %s %s, which neither the infrastructure cluster nor the control"
+                            + " plane declares: declare it, or give its armId")
                         .formatted(reference.field(), kind.kind(), reference.name()),
                     complete));
   }

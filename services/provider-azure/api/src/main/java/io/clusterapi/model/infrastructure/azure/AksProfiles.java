@@ -16,44 +16,45 @@ public final class AksProfiles {
   private AksProfiles() {}
 
   public static class LoadBalancer {
-    @JsonPropertyDescription("Number of outbound addresses that AKS makes.")
+    @JsonPropertyDescription("Number of outbound IP addresses that AKS creates.")
     @Min(1)
     @Max(100)
     public Integer managedOutboundIPs;
 
-    @JsonPropertyDescription("Resource IDs of your own public addresses.")
+    @JsonPropertyDescription("Resource IDs of your own public IP addresses.")
     public List<String> outboundIPs;
 
-    @JsonPropertyDescription("Resource IDs of your own public ranges.")
+    @JsonPropertyDescription("Resource IDs of your own public IP prefixes.")
     public List<String> outboundIPPrefixes;
 
-    @JsonPropertyDescription("Outbound ports of each node; with 0 Azure chooses.")
+    @JsonPropertyDescription("Outbound ports allocated to each node; 0 lets Azure choose.")
     @Min(0)
     @Max(64000)
     public Integer allocatedOutboundPorts;
 
-    @JsonPropertyDescription("Minutes after which a silent connection ends.")
+    @JsonPropertyDescription("Minutes until an idle connection is closed.")
     @Min(4)
     @Max(120)
     public Integer idleTimeoutInMinutes;
   }
 
   public static class ApiServerAccess {
-    @JsonPropertyDescription("Ranges that may call a public API server; all when absent.")
+    @JsonPropertyDescription("IP ranges allowed to access a public API server; all when absent.")
     public List<String> authorizedIPRanges;
 
     @JsonPropertyDescription("Gives the API server only a private address. Immutable.")
     public Boolean enablePrivateCluster;
 
-    @JsonPropertyDescription("Gives the private address a public name too. Immutable.")
+    @JsonPropertyDescription("Also creates a public FQDN for the private API server. Immutable.")
     public Boolean enablePrivateClusterPublicFQDN;
 
-    @JsonPropertyDescription("System, None or the resource ID of your zone. Immutable.")
+    @JsonPropertyDescription("System, None or the resource ID of your private DNS zone. Immutable.")
     public String privateDNSZone;
   }
 
   public static class Entra {
-    @JsonPropertyDescription("AKS manages the login, and Azure's roles apply in the cluster.")
+    @JsonPropertyDescription(
+        "Enables AKS-managed Entra ID authentication, with Azure RBAC in the cluster.")
     @Required
     public Boolean managed;
 
@@ -63,7 +64,7 @@ public final class AksProfiles {
   }
 
   public static class Addon {
-    @JsonPropertyDescription("AKS' name of the add-on, such as azurepolicy.")
+    @JsonPropertyDescription("Name of the AKS add-on, such as azurepolicy.")
     @Required
     public String name;
 
@@ -76,7 +77,7 @@ public final class AksProfiles {
   }
 
   public static class AutoUpgrade {
-    @JsonPropertyDescription("Versions that AKS follows. Set none to stop it.")
+    @JsonPropertyDescription("Channel for automatic upgrades by AKS. Set none to disable them.")
     @OneOf({"node-image", "none", "patch", "rapid", "stable"})
     public String upgradeChannel;
   }
@@ -88,16 +89,16 @@ public final class AksProfiles {
     @JsonPropertyDescription("URL of the proxy for HTTPS.")
     public String httpsProxy;
 
-    @JsonPropertyDescription("Hosts and ranges that nodes call directly.")
+    @JsonPropertyDescription("Hosts and IP ranges that nodes reach without the proxy.")
     public List<String> noProxy;
 
-    @JsonPropertyDescription("Certificate of the proxy's authority, in base64.")
+    @JsonPropertyDescription("CA certificate of the proxy, in base64.")
     public String trustedCa;
   }
 
   public static class Security {
     @JsonPropertyDescription(
-        "Encrypts Secrets with your key. It needs an identity of the type UserAssigned.")
+        "Encrypts Secrets with your key. Requires an identity of type UserAssigned.")
     public KeyVault azureKeyVaultKms;
 
     @JsonPropertyDescription("Microsoft Defender.")
@@ -106,7 +107,7 @@ public final class AksProfiles {
     @JsonPropertyDescription("Removes unused images from nodes.")
     public ImageCleaner imageCleaner;
 
-    @JsonPropertyDescription("Lets Pods log in to Azure. It needs oidcIssuerProfile.")
+    @JsonPropertyDescription("Lets Pods authenticate to Azure. Requires oidcIssuerProfile.")
     public Toggle workloadIdentity;
   }
 
@@ -119,38 +120,41 @@ public final class AksProfiles {
     @Required
     public String keyID;
 
-    @JsonPropertyDescription("The network over which AKS reaches the vault.")
+    @JsonPropertyDescription(
+        "Whether AKS reaches the key vault over a public or a private network.")
     @Default("Public")
     @OneOf({"Public", "Private"})
     public String keyVaultNetworkAccess;
 
-    @JsonPropertyDescription("Resource ID of the vault; only with Private.")
+    @JsonPropertyDescription(
+        "Resource ID of the key vault; only if keyVaultNetworkAccess is Private.")
     public String keyVaultResourceID;
   }
 
   public static class Defender {
-    @JsonPropertyDescription("Resource ID of the workspace that gets the findings.")
+    @JsonPropertyDescription(
+        "Resource ID of the Log Analytics workspace that receives Defender's findings.")
     @Required
     public String logAnalyticsWorkspaceResourceID;
 
-    @JsonPropertyDescription("Detection of threats.")
+    @JsonPropertyDescription("Threat detection.")
     @Required
     public Toggle securityMonitoring;
   }
 
   public static class ImageCleaner {
-    @JsonPropertyDescription("Whether the cleaner runs.")
+    @JsonPropertyDescription("Whether the image cleaner is enabled.")
     @Required
     public Boolean enabled;
 
-    @JsonPropertyDescription("Hours between two runs.")
+    @JsonPropertyDescription("Hours between runs of the image cleaner.")
     @Min(24)
     @Max(2160)
     public Integer intervalHours;
   }
 
   public static class Toggle {
-    @JsonPropertyDescription("Whether the feature is on.")
+    @JsonPropertyDescription("Whether the feature is enabled.")
     @Required
     public Boolean enabled;
   }
@@ -161,72 +165,74 @@ public final class AksProfiles {
     @OneOf({"true", "false"})
     public String balanceSimilarNodeGroups;
 
-    @JsonPropertyDescription("Rule that chooses the pool to grow.")
+    @JsonPropertyDescription("Strategy for choosing the pool to scale up.")
     @Default("random")
     @OneOf({"least-waste", "most-pods", "priority", "random"})
     public String expander;
 
-    @JsonPropertyDescription("Most empty nodes that go at once.")
+    @JsonPropertyDescription("Maximum number of empty nodes that are deleted at the same time.")
     @Default("10")
     @Pattern("^[0-9]+$")
     public String maxEmptyBulkDelete;
 
-    @JsonPropertyDescription("Seconds that Pods get to end.")
+    @JsonPropertyDescription("Maximum seconds to wait for Pods to terminate.")
     @Default("600")
     @Pattern("^[0-9]+$")
     public String maxGracefulTerminationSec;
 
-    @JsonPropertyDescription("Time that a new node gets to join.")
+    @JsonPropertyDescription("Maximum time to wait for a new node to join.")
     @Default("15m")
     @Pattern("^[0-9]+m$")
     public String maxNodeProvisionTime;
 
-    @JsonPropertyDescription("Share of unready nodes above which scaling stops.")
+    @JsonPropertyDescription("Percentage of unready nodes above which autoscaling stops.")
     @Default("45")
     @Pattern("^(100|[0-9]{1,2})$")
     public String maxTotalUnreadyPercentage;
 
-    @JsonPropertyDescription("Age from which a pending Pod counts.")
+    @JsonPropertyDescription("Minimum age of a pending Pod before it triggers a scale-up.")
     @Default("0s")
     @Format("duration")
     public String newPodScaleUpDelay;
 
-    @JsonPropertyDescription("Number of unready nodes that never stops scaling.")
+    @JsonPropertyDescription(
+        "Number of unready nodes that is tolerated regardless of their percentage.")
     @Default("3")
     @Pattern("^[0-9]+$")
     public String okTotalUnreadyCount;
 
-    @JsonPropertyDescription("Time between two decisions.")
+    @JsonPropertyDescription("Interval between scaling evaluations.")
     @Default("10s")
     @Pattern("^[0-9]+s$")
     public String scanInterval;
 
-    @JsonPropertyDescription("Pause of removals after a node came.")
+    @JsonPropertyDescription("How long scale-down pauses after a node is added.")
     @Default("10m")
     @Pattern("^[0-9]+m$")
     public String scaleDownDelayAfterAdd;
 
-    @JsonPropertyDescription("Pause of removals after a node went.")
+    @JsonPropertyDescription("How long scale-down pauses after a node is deleted.")
     @Default("10s")
     @Pattern("^[0-9]+s$")
     public String scaleDownDelayAfterDelete;
 
-    @JsonPropertyDescription("Pause of removals after a removal failed.")
+    @JsonPropertyDescription("How long scale-down pauses after a failed scale-down.")
     @Default("3m")
     @Pattern("^[0-9]+m$")
     public String scaleDownDelayAfterFailure;
 
-    @JsonPropertyDescription("Time for which a spare node stays.")
+    @JsonPropertyDescription("How long a node must be unneeded before it is removed.")
     @Default("10m")
     @Pattern("^[0-9]+m$")
     public String scaleDownUnneededTime;
 
-    @JsonPropertyDescription("Time for which a spare, unready node stays.")
+    @JsonPropertyDescription("How long an unready node must be unneeded before it is removed.")
     @Default("20m")
     @Pattern("^[0-9]+m$")
     public String scaleDownUnreadyTime;
 
-    @JsonPropertyDescription("Requested share of a node, 0 to 1, below which it may go.")
+    @JsonPropertyDescription(
+        "Ratio of requests to capacity, 0 to 1, below which a node can be removed.")
     @Default("0.5")
     public String scaleDownUtilizationThreshold;
 

@@ -7,7 +7,7 @@ import java.util.List;
 
 /** Desired state of the control plane of an AKS cluster. */
 public class AzureASOManagedControlPlaneSpec {
-  @JsonPropertyDescription("Kubernetes version, such as v1.33.2. It cannot go down.")
+  @JsonPropertyDescription("Kubernetes version, such as v1.33.2. Downgrades are not allowed.")
   public String version;
 
   @JsonPropertyDescription("One embedded ManagedCluster, and its MaintenanceConfigurations.")

@@ -9,13 +9,13 @@ public class AzureASOManagedControlPlaneStatus {
   @JsonPropertyDescription("The kubeconfig exists.")
   public Boolean initialized;
 
-  @JsonPropertyDescription("The API server takes requests.")
+  @JsonPropertyDescription("The API server accepts requests.")
   public Boolean ready;
 
   @JsonPropertyDescription("Always true: the control plane has no Machines.")
   public Boolean externalManagedControlPlane;
 
-  @JsonPropertyDescription("The Kubernetes version that runs.")
+  @JsonPropertyDescription("The Kubernetes version that the control plane runs.")
   public String version;
 
   @JsonPropertyDescription("The generation that this status describes.")
@@ -24,7 +24,7 @@ public class AzureASOManagedControlPlaneStatus {
   @JsonPropertyDescription("Address of the API server.")
   public AzureClusterSpec.ControlPlaneEndpoint controlPlaneEndpoint;
 
-  @JsonPropertyDescription("The issuer of the tokens of service accounts, if it is enabled.")
+  @JsonPropertyDescription("URL of the OIDC issuer of ServiceAccount tokens, if enabled.")
   public String oidcIssuerURL;
 
   @JsonPropertyDescription("The state of each entry of spec.resources.")

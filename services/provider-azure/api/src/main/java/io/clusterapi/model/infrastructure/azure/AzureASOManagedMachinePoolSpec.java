@@ -7,7 +7,7 @@ import java.util.List;
 
 /** Desired state of the AKS agent pool of a MachinePool. */
 public class AzureASOManagedMachinePoolSpec {
-  @JsonPropertyDescription("The providerIDs of the nodes. The provider writes them.")
+  @JsonPropertyDescription("The providerIDs of the nodes. Set by the provider.")
   public List<String> providerIDList;
 
   @JsonPropertyDescription("One embedded ManagedClustersAgentPool.")

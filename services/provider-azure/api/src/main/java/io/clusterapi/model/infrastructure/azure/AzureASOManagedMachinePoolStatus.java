@@ -9,7 +9,7 @@ public class AzureASOManagedMachinePoolStatus {
   @JsonPropertyDescription("Number of nodes.")
   public Integer replicas;
 
-  @JsonPropertyDescription("AKS has made the agent pool.")
+  @JsonPropertyDescription("AKS has created the agent pool.")
   public Boolean ready;
 
   @JsonPropertyDescription("The state of each entry of spec.resources.")

@@ -22,7 +22,7 @@ public class AzureClusterIdentitySpec {
   })
   public String type;
 
-  @JsonPropertyDescription("Deprecated: Azure's identifier of the user-assigned identity.")
+  @JsonPropertyDescription("Deprecated: Azure resource ID of the user-assigned identity.")
   public String resourceID;
 
   @JsonPropertyDescription("Client ID of the service principal or identity.")

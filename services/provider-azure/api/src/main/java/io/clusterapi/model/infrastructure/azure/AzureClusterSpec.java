@@ -13,7 +13,7 @@ public class AzureClusterSpec {
   public NetworkSpec networkSpec;
 
   @JsonPropertyDescription(
-      "Resource group of the cluster's resources. Default the name of the cluster. Immutable.")
+      "Resource group of the cluster's resources. Defaults to the cluster's name. Immutable.")
   public String resourceGroup;
 
   @JsonPropertyDescription("Azure subscription. Immutable.")
@@ -29,10 +29,10 @@ public class AzureClusterSpec {
       "Address of the API server; set from the load balancer. Immutable once set.")
   public ControlPlaneEndpoint controlPlaneEndpoint;
 
-  @JsonPropertyDescription("Further tags for every Azure resource that the provider creates.")
+  @JsonPropertyDescription("Additional tags for every Azure resource that the provider creates.")
   public Map<String, String> additionalTags;
 
-  @JsonPropertyDescription("The AzureClusterIdentity with which Azure is called.")
+  @JsonPropertyDescription("The AzureClusterIdentity used to authenticate to Azure.")
   public ObjectReference identityRef;
 
   @JsonPropertyDescription("Azure cloud. Default AzurePublicCloud. Immutable.")
@@ -81,10 +81,10 @@ public class AzureClusterSpec {
 
   /** A failure domain. */
   public static class FailureDomainSpec {
-    @JsonPropertyDescription("Whether control plane Machines may run there.")
+    @JsonPropertyDescription("Whether control plane Machines may run in this zone.")
     public Boolean controlPlane;
 
-    @JsonPropertyDescription("Further attributes.")
+    @JsonPropertyDescription("Additional attributes.")
     public Map<String, String> attributes;
   }
 
@@ -96,13 +96,15 @@ public class AzureClusterSpec {
 
   /** An Azure Bastion. */
   public static class AzureBastion {
-    @JsonPropertyDescription("Name of the bastion. Default the cluster's with -azure-bastion.")
+    @JsonPropertyDescription(
+        "Name of the bastion. Defaults to the cluster's name plus -azure-bastion.")
     public String name;
 
-    @JsonPropertyDescription("Its subnet. Default AzureBastionSubnet, 10.255.255.224/27.")
+    @JsonPropertyDescription(
+        "Subnet of the bastion. Default AzureBastionSubnet, 10.255.255.224/27.")
     public NetworkSpec.SubnetSpec subnet;
 
-    @JsonPropertyDescription("Its public address.")
+    @JsonPropertyDescription("Public IP address of the bastion.")
     public NetworkSpec.PublicIPSpec publicIP;
 
     @JsonPropertyDescription("Tier of the bastion. Default Basic.")
@@ -118,7 +120,7 @@ public class AzureClusterSpec {
     @JsonPropertyDescription("Rate limits by resource.")
     public List<RateLimitSpec> rateLimits;
 
-    @JsonPropertyDescription("Repetition of failed calls.")
+    @JsonPropertyDescription("Retries of failed API calls.")
     public BackOffConfig backOffs;
   }
 
@@ -169,19 +171,19 @@ public class AzureClusterSpec {
 
   /** Repetition of failed calls. */
   public static class BackOffConfig {
-    @JsonPropertyDescription("Whether failed calls are repeated.")
+    @JsonPropertyDescription("Whether failed API calls are retried.")
     public Boolean cloudProviderBackoff;
 
-    @JsonPropertyDescription("Maximum number of repetitions.")
+    @JsonPropertyDescription("Maximum number of retries.")
     public Integer cloudProviderBackoffRetries;
 
-    @JsonPropertyDescription("Factor by which the pause grows.")
+    @JsonPropertyDescription("Factor by which the retry delay grows.")
     public Quantity cloudProviderBackoffExponent;
 
-    @JsonPropertyDescription("First pause, in seconds.")
+    @JsonPropertyDescription("Initial retry delay, in seconds.")
     public Integer cloudProviderBackoffDuration;
 
-    @JsonPropertyDescription("Random variation of the pause.")
+    @JsonPropertyDescription("Jitter of the retry delay.")
     public Quantity cloudProviderBackoffJitter;
   }
 }

@@ -16,6 +16,6 @@ public class AzureClusterStatus {
   @JsonPropertyDescription("Conditions of the object, one for each type.")
   public List<V1Beta1Condition> conditions;
 
-  @JsonPropertyDescription("Operations of Azure in progress.")
+  @JsonPropertyDescription("Azure operations in progress.")
   public List<LongRunningOperation> longRunningOperationStates;
 }

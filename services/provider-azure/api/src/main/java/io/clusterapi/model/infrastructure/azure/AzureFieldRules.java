@@ -17,7 +17,8 @@ public final class AzureFieldRules {
 
   public static void tags(JsonNode tags, String path, Problems problems) {
     if (tags.size() > MOST_TAGS) {
-      problems.invalid(path, Integer.toString(tags.size()), "at most " + MOST_TAGS + " tags");
+      problems.invalid(path, Integer.toString(tags.size()),
+          "must have at most " + MOST_TAGS + " tags");
     }
     for (Iterator<Map.Entry<String, JsonNode>> it = tags.fields(); it.hasNext(); ) {
       Map.Entry<String, JsonNode> tag = it.next();
@@ -26,7 +27,7 @@ public final class AzureFieldRules {
         problems.invalid(
             path,
             key,
-            "a key of a tag must be 1 to "
+            "a tag key must be 1 to "
                 + TAG_KEY_LENGTH
                 + " characters without any of < > % & \\ ? /");
       }
@@ -34,7 +35,7 @@ public final class AzureFieldRules {
         problems.invalid(
             path + "[" + key + "]",
             tag.getValue(),
-            "a value of a tag must be at most " + TAG_VALUE_LENGTH + " characters");
+            "a tag value must be at most " + TAG_VALUE_LENGTH + " characters");
       }
     }
   }

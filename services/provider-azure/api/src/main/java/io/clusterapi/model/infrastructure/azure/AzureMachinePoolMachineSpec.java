@@ -5,10 +5,10 @@ import io.fabric8.generator.annotation.Required;
 
 /** Names one instance of a scale set. */
 public class AzureMachinePoolMachineSpec {
-  @JsonPropertyDescription("The providerID of its Machine and its Node.")
+  @JsonPropertyDescription("The providerID of the instance's Machine and Node.")
   @Required
   public String providerID;
 
-  @JsonPropertyDescription("Its number in the scale set.")
+  @JsonPropertyDescription("ID of the instance in the scale set.")
   public String instanceID;
 }

@@ -4,18 +4,20 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 
 /** Observed state of one instance of a scale set. */
 public class AzureMachinePoolMachineStatus {
-  @JsonPropertyDescription("Kubernetes version that it was started for.")
+  @JsonPropertyDescription("Kubernetes version that the instance was created with.")
   public String version;
 
   @JsonPropertyDescription("Azure's provisioning state of the instance.")
   public String provisioningState;
 
-  @JsonPropertyDescription("Its host name.")
+  @JsonPropertyDescription("Hostname of the instance.")
   public String instanceName;
 
-  @JsonPropertyDescription("It is up to date. A renewed join token does not change this.")
+  @JsonPropertyDescription(
+      "Whether the instance is up to date. Renewing the join token does not affect this.")
   public Boolean latestModelApplied;
 
-  @JsonPropertyDescription("Azure has provisioned it. Its Machine tells whether the Node is ready.")
+  @JsonPropertyDescription(
+      "Azure has provisioned the instance. Its Machine shows whether the Node is ready.")
   public Boolean ready;
 }

@@ -21,31 +21,32 @@ import java.util.Map;
 
 /** A virtual machine scale set with uniform instances. */
 public class AzureMachinePoolSpec {
-  @JsonPropertyDescription("The region; it must be that of the AzureCluster.")
+  @JsonPropertyDescription("Azure region; must match that of the AzureCluster.")
   @Required
   public String location;
 
-  @JsonPropertyDescription("The settings of the instances. A change replaces them.")
+  @JsonPropertyDescription("Settings of the instances. Changing them replaces the instances.")
   @Required
   public Template template;
 
-  @JsonPropertyDescription("Tags of the scale set, beside those of the AzureCluster.")
+  @JsonPropertyDescription("Tags of the scale set, in addition to those of the AzureCluster.")
   public Map<String, String> additionalTags;
 
-  @JsonPropertyDescription("Identifier of the scale set. The provider writes it.")
+  @JsonPropertyDescription("Identifier of the scale set. Set by the provider.")
   public String providerID;
 
-  @JsonPropertyDescription("The providerIDs of the instances. The provider writes them.")
+  @JsonPropertyDescription("The providerIDs of the instances. Set by the provider.")
   public List<String> providerIDList;
 
-  @JsonPropertyDescription("The kind of the instances' identity.")
+  @JsonPropertyDescription("Type of managed identity of the instances.")
   @OneOf({"None", "SystemAssigned", "UserAssigned"})
   public String identity;
 
   @JsonPropertyDescription("The identities of the instances, if identity is UserAssigned.")
   public List<UserAssignedIdentity> userAssignedIdentities;
 
-  @JsonPropertyDescription("Role of the scale set's own identity, if identity is SystemAssigned.")
+  @JsonPropertyDescription(
+      "Role of the scale set's managed identity, if identity is SystemAssigned.")
   public SystemAssignedIdentityRole systemAssignedIdentityRole;
 
   @JsonPropertyDescription(
@@ -64,7 +65,8 @@ public class AzureMachinePoolSpec {
   @Max(5)
   public Integer platformFaultDomainCount;
 
-  @JsonPropertyDescription("Whether Azure rather starts no instance than unbalance the zones.")
+  @JsonPropertyDescription(
+      "Whether zones must stay strictly balanced, even if Azure then cannot start an instance.")
   public Boolean zoneBalance;
 
   public static class Template {
@@ -72,14 +74,15 @@ public class AzureMachinePoolSpec {
     @Required
     public String vmSize;
 
-    @JsonPropertyDescription("The image; upstream's for the MachinePool's version when absent.")
+    @JsonPropertyDescription(
+        "VM image; the upstream reference image for the MachinePool's version when absent.")
     public Image image;
 
     @JsonPropertyDescription("The disk of the operating system.")
     @Required
     public OSDisk osDisk;
 
-    @JsonPropertyDescription("Further disks of each instance.")
+    @JsonPropertyDescription("Additional disks of each instance.")
     public List<DataDisk> dataDisks;
 
     @JsonPropertyDescription(
@@ -92,10 +95,11 @@ public class AzureMachinePoolSpec {
     @JsonPropertyDescription("Capabilities that the instances get.")
     public AdditionalCapabilities additionalCapabilities;
 
-    @JsonPropertyDescription("Where Azure keeps the serial log.")
+    @JsonPropertyDescription("Where Azure stores the serial console log.")
     public Diagnostics diagnostics;
 
-    @JsonPropertyDescription("Minutes for which Azure announces the end of an instance.")
+    @JsonPropertyDescription(
+        "Minutes of advance notice that Azure gives before it terminates an instance.")
     @Min(5)
     @Max(15)
     public Integer terminateNotificationTimeout;
@@ -103,16 +107,17 @@ public class AzureMachinePoolSpec {
     @JsonPropertyDescription("Encryption and trusted launch.")
     public SecurityProfile securityProfile;
 
-    @JsonPropertyDescription("Makes the instances spot instances.")
+    @JsonPropertyDescription("Runs the instances as Spot VMs.")
     public SpotVMOptions spotVMOptions;
 
     @JsonPropertyDescription("Deprecated: use networkInterfaces.")
     public String subnetName;
 
-    @JsonPropertyDescription("Without effect: the provider never installs that extension.")
+    @JsonPropertyDescription(
+        "Has no effect: the provider never installs the VM bootstrap extension.")
     public Boolean disableVMBootstrapExtension;
 
-    @JsonPropertyDescription("The network interfaces of each instance, the main one first.")
+    @JsonPropertyDescription("The network interfaces of each instance, the primary one first.")
     public List<NetworkInterface> networkInterfaces;
   }
 
@@ -126,13 +131,15 @@ public class AzureMachinePoolSpec {
   }
 
   public static class RollingUpdate {
-    @JsonPropertyDescription("Replicas that may be unavailable: a number or a percentage; 0.")
+    @JsonPropertyDescription(
+        "Replicas that may be unavailable: a number or a percentage. Default 0.")
     public IntOrString maxUnavailable;
 
-    @JsonPropertyDescription("Instances that a rollout may add: a number or a percentage; 1.")
+    @JsonPropertyDescription(
+        "Extra instances that a rollout may add: a number or a percentage. Default 1.")
     public IntOrString maxSurge;
 
-    @JsonPropertyDescription("Which instances go first. Only Oldest is supported.")
+    @JsonPropertyDescription("Which instances are deleted first. Only Oldest is supported.")
     @OneOf({"Random", "Newest", "Oldest"})
     public String deletePolicy;
   }

@@ -25,22 +25,23 @@ public class AzureMachinePoolStatus {
   public List<V1Beta1Condition> conditions;
 
   public static class InstanceStatus {
-    @JsonPropertyDescription("Kubernetes version that it was started for.")
+    @JsonPropertyDescription("Kubernetes version that the instance was created with.")
     public String version;
 
     @JsonPropertyDescription("Azure's provisioning state of the instance.")
     public String provisioningState;
 
-    @JsonPropertyDescription("The providerID of its Node.")
+    @JsonPropertyDescription("The providerID of the instance's Node.")
     public String providerID;
 
-    @JsonPropertyDescription("Its number in the scale set.")
+    @JsonPropertyDescription("ID of the instance in the scale set.")
     public String instanceID;
 
-    @JsonPropertyDescription("Its host name.")
+    @JsonPropertyDescription("Hostname of the instance.")
     public String instanceName;
 
-    @JsonPropertyDescription("It is up to date. A renewed join token does not change this.")
+    @JsonPropertyDescription(
+        "Whether the instance is up to date. Renewing the join token does not affect this.")
     public Boolean latestModelApplied;
   }
 }

@@ -35,7 +35,7 @@ public class AzureMachineSpec {
   @JsonPropertyDescription("Managed identities of the machine.")
   public List<UserAssignedIdentity> userAssignedIdentities;
 
-  @JsonPropertyDescription("Role of the machine's own identity.")
+  @JsonPropertyDescription("Role of the machine's system-assigned identity.")
   public SystemAssignedIdentityRole systemAssignedIdentityRole;
 
   @JsonPropertyDescription(
@@ -46,7 +46,7 @@ public class AzureMachineSpec {
   @Required
   public OSDisk osDisk;
 
-  @JsonPropertyDescription("Further disks.")
+  @JsonPropertyDescription("Additional disks.")
   @ListMap("nameSuffix")
   public List<DataDisk> dataDisks;
 
@@ -55,7 +55,7 @@ public class AzureMachineSpec {
           + " nobody can use.")
   public String sshPublicKey;
 
-  @JsonPropertyDescription("Further tags for the machine's resources.")
+  @JsonPropertyDescription("Additional tags for the machine's resources.")
   public Map<String, String> additionalTags;
 
   @JsonPropertyDescription("Optional capabilities of the virtual machine.")
@@ -89,7 +89,7 @@ public class AzureMachineSpec {
   public Boolean disableExtensionOperations;
 
   @JsonPropertyDescription(
-      "Whether to omit the extension that reports the bootstrap. Default false.")
+      "Whether to omit the VM extension that reports the bootstrap result. Default false.")
   public Boolean disableVMBootstrapExtension;
 
   @JsonPropertyDescription("Extensions to install.")
@@ -106,7 +106,7 @@ public class AzureMachineSpec {
 
   /** An existing identity. */
   public static class UserAssignedIdentity {
-    @JsonPropertyDescription("Azure's identifier of the identity, with the prefix azure://.")
+    @JsonPropertyDescription("Azure resource ID of the identity, with the prefix azure://.")
     @Required
     public String providerID;
   }
@@ -116,7 +116,7 @@ public class AzureMachineSpec {
     @JsonPropertyDescription("Name of the assignment, a UUID.")
     public String name;
 
-    @JsonPropertyDescription("Scope of the role. Default the subscription.")
+    @JsonPropertyDescription("Scope of the role assignment. Defaults to the subscription.")
     public String scope;
 
     @JsonPropertyDescription("The role. Default Contributor.")
@@ -136,7 +136,8 @@ public class AzureMachineSpec {
     @JsonPropertyDescription("Storage of the disk.")
     public ManagedDisk managedDisk;
 
-    @JsonPropertyDescription("If set, the disk is an ephemeral one on the host.")
+    @JsonPropertyDescription(
+        "If set, the OS disk is ephemeral and is stored on the VM's physical host.")
     public DiffDiskSettings diffDiskSettings;
 
     @JsonPropertyDescription("Caching. Default None.")
@@ -146,7 +147,8 @@ public class AzureMachineSpec {
 
   /** A further disk. */
   public static class DataDisk {
-    @JsonPropertyDescription("Suffix of the disk's name after the machine's name.")
+    @JsonPropertyDescription(
+        "Suffix that is appended to the machine's name to form the disk's name.")
     @Required
     public String nameSuffix;
 
@@ -200,7 +202,7 @@ public class AzureMachineSpec {
     @OneOf({"Local"})
     public String option;
 
-    @JsonPropertyDescription("Place of the disk on the host.")
+    @JsonPropertyDescription("Placement of the ephemeral disk on the physical host.")
     @OneOf({"CacheDisk", "NvmeDisk", "ResourceDisk"})
     public String placement;
   }
@@ -239,7 +241,8 @@ public class AzureMachineSpec {
 
   /** Limits for a spot instance. */
   public static class SpotVMOptions {
-    @JsonPropertyDescription("Highest price per hour in US dollars; the usual price when absent.")
+    @JsonPropertyDescription(
+        "Maximum price per hour in US dollars; the on-demand price when absent.")
     public Quantity maxPrice;
 
     @JsonPropertyDescription("What happens to an evicted machine.")
@@ -249,14 +252,14 @@ public class AzureMachineSpec {
 
   /** Encryption and trusted launch. */
   public static class SecurityProfile {
-    @JsonPropertyDescription("Whether the host encrypts its disks.")
+    @JsonPropertyDescription("Whether encryption at host is enabled.")
     public Boolean encryptionAtHost;
 
     @JsonPropertyDescription("Security type of the machine, such as TrustedLaunch.")
     @OneOf({"ConfidentialVM", "TrustedLaunch"})
     public String securityType;
 
-    @JsonPropertyDescription("Checks of the firmware.")
+    @JsonPropertyDescription("UEFI settings: secure boot and virtual TPM.")
     public UefiSettings uefiSettings;
   }
 
@@ -305,7 +308,7 @@ public class AzureMachineSpec {
 
   /** A machine image. Exactly one field is set. */
   public static class Image {
-    @JsonPropertyDescription("Azure's identifier of a managed image.")
+    @JsonPropertyDescription("Azure resource ID of a managed image.")
     public String id;
 
     @JsonPropertyDescription("Deprecated: an image of a shared gallery.")

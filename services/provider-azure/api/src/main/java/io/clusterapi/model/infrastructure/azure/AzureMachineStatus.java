@@ -7,7 +7,7 @@ import java.util.List;
 
 /** Observed state of a virtual machine. */
 public class AzureMachineStatus {
-  @JsonPropertyDescription("The machine runs.")
+  @JsonPropertyDescription("The virtual machine is running.")
   public Boolean ready;
 
   @JsonPropertyDescription("Addresses of the machine.")
@@ -25,6 +25,6 @@ public class AzureMachineStatus {
   @JsonPropertyDescription("Conditions of the object, one for each type.")
   public List<V1Beta1Condition> conditions;
 
-  @JsonPropertyDescription("Operations of Azure in progress.")
+  @JsonPropertyDescription("Azure operations in progress.")
   public List<LongRunningOperation> longRunningOperationStates;
 }

@@ -7,13 +7,13 @@ import io.fabric8.generator.annotation.Required;
 
 /** Template of AzureMachines. */
 public class AzureMachineTemplateSpec {
-  @JsonPropertyDescription("The objects made from this template.")
+  @JsonPropertyDescription("The objects created from this template.")
   @Required
   public Template template;
 
   /** The created objects. */
   public static class Template {
-    @JsonPropertyDescription("Labels and annotations of the objects made from this template.")
+    @JsonPropertyDescription("Labels and annotations of the objects created from this template.")
     @MinProperties(0)
     public TemplateMetadata metadata;
 

@@ -10,11 +10,11 @@ import java.util.Map;
 
 /** Desired state of an AKS cluster, its resource group and its network. */
 public class AzureManagedControlPlaneSpec {
-  @JsonPropertyDescription("Kubernetes version, such as v1.33.1. It cannot fall.")
+  @JsonPropertyDescription("Kubernetes version, such as v1.33.1. Downgrades are not allowed.")
   @Required
   public String version;
 
-  @JsonPropertyDescription("The AzureClusterIdentity with which Azure is called.")
+  @JsonPropertyDescription("The AzureClusterIdentity used to authenticate to Azure.")
   @Required
   public ObjectReference identityRef;
 
@@ -30,58 +30,61 @@ public class AzureManagedControlPlaneSpec {
   public String location;
 
   @JsonPropertyDescription(
-      "Resource group of the cluster. Default the Cluster's name from the label. Immutable.")
+      "Resource group of the cluster. Defaults to the value of the cluster name label. Immutable.")
   public String resourceGroupName;
 
   @JsonPropertyDescription(
-      "Resource group that AKS makes for nodes. Default MC_GROUP_NAME_LOCATION. Immutable.")
+      "Resource group that AKS creates for nodes. Default MC_GROUP_NAME_LOCATION. Immutable.")
   public String nodeResourceGroupName;
 
-  @JsonPropertyDescription("Network of the nodes. The provider makes it unless it exists.")
+  @JsonPropertyDescription(
+      "Virtual network of the nodes. The provider creates it if it does not exist.")
   public VirtualNetwork virtualNetwork;
 
-  @JsonPropertyDescription("Address of the API server. The provider writes it.")
+  @JsonPropertyDescription("Address of the API server. Set by the provider.")
   public AzureClusterSpec.ControlPlaneEndpoint controlPlaneEndpoint;
 
   @JsonPropertyDescription(
-      "Start of the API server's host name. Default the object's name. Immutable.")
+      "Prefix of the API server's hostname. Defaults to the object's name. Immutable.")
   @Pattern("^[a-zA-Z0-9][a-zA-Z0-9-]{0,52}[a-zA-Z0-9]$")
   public String dnsPrefix;
 
   @JsonPropertyDescription(
-      "Further tags for the cluster, and for a group or network that the provider makes.")
+      "Additional tags for the cluster, and for a resource group or network that the provider"
+          + " creates.")
   public Map<String, String> additionalTags;
 
   @JsonPropertyDescription(
       "SSH key of the user azureuser, in base64. Without it nobody can log in. Immutable.")
   public String sshPublicKey;
 
-  @JsonPropertyDescription("Plugin that connects the Pods. Immutable.")
+  @JsonPropertyDescription("CNI plugin of the cluster. Immutable.")
   @Default("azure")
   @OneOf({"azure", "kubenet", "none"})
   public String networkPlugin;
 
-  @JsonPropertyDescription("With overlay, Pods take no addresses of the subnet.")
+  @JsonPropertyDescription("With overlay, Pods do not use IP addresses from the subnet.")
   @OneOf({"overlay"})
   public String networkPluginMode;
 
-  @JsonPropertyDescription("Program that enforces NetworkPolicies. Immutable.")
+  @JsonPropertyDescription("Engine that enforces NetworkPolicies. Immutable.")
   @OneOf({"azure", "calico", "cilium"})
   public String networkPolicy;
 
-  @JsonPropertyDescription("Program that forwards packets. Immutable.")
+  @JsonPropertyDescription("Network data plane that forwards packets. Immutable.")
   @OneOf({"azure", "cilium"})
   public String networkDataplane;
 
-  @JsonPropertyDescription("The nodes' way to the internet. Immutable.")
+  @JsonPropertyDescription("How outbound traffic from the nodes is routed. Immutable.")
   @OneOf({"loadBalancer", "managedNATGateway", "userAssignedNATGateway", "userDefinedRouting"})
   public String outboundType;
 
   @JsonPropertyDescription(
-      "Address of the DNS Service; that of the Services' range which ends in .10 when absent. Immutable.")
+      "IP address of the DNS Service; when absent, the address in the Service CIDR that ends in"
+          + " .10. Immutable.")
   public String dnsServiceIP;
 
-  @JsonPropertyDescription("Class of the load balancer. Immutable.")
+  @JsonPropertyDescription("SKU of the load balancer. Immutable.")
   @Default("Standard")
   @OneOf({"Basic", "Standard"})
   public String loadBalancerSKU;
@@ -92,10 +95,11 @@ public class AzureManagedControlPlaneSpec {
   @JsonPropertyDescription("Limits the networks that reach the API server.")
   public AksProfiles.ApiServerAccess apiServerAccessProfile;
 
-  @JsonPropertyDescription("Login with Microsoft Entra ID. It cannot be removed.")
+  @JsonPropertyDescription("Authentication with Microsoft Entra ID. Cannot be removed once set.")
   public AksProfiles.Entra aadProfile;
 
-  @JsonPropertyDescription("Allows only logins with Entra ID. Immutable once set.")
+  @JsonPropertyDescription(
+      "Disables local accounts, allowing only Entra ID authentication. Immutable once set.")
   public Boolean disableLocalAccounts;
 
   @JsonPropertyDescription("Add-ons that AKS runs. An entry can be disabled, but not removed.")
@@ -104,10 +108,10 @@ public class AzureManagedControlPlaneSpec {
   @JsonPropertyDescription("Price tier of the control plane.")
   public Sku sku;
 
-  @JsonPropertyDescription("Settings of the autoscaler for all pools with scaling.")
+  @JsonPropertyDescription("Cluster autoscaler settings for all pools that set scaling.")
   public AksProfiles.Autoscaler autoscalerProfile;
 
-  @JsonPropertyDescription("Upgrades that AKS starts by itself.")
+  @JsonPropertyDescription("Automatic upgrades by AKS.")
   public AksProfiles.AutoUpgrade autoUpgradeProfile;
 
   @JsonPropertyDescription("The identity with which the control plane calls Azure.")
@@ -116,10 +120,10 @@ public class AzureManagedControlPlaneSpec {
   @JsonPropertyDescription("Resource ID of the identity with which kubelets call Azure.")
   public String kubeletUserAssignedIdentity;
 
-  @JsonPropertyDescription("The nodes' proxy. Immutable.")
+  @JsonPropertyDescription("HTTP proxy settings of the nodes. Immutable.")
   public AksProfiles.Proxy httpProxyConfig;
 
-  @JsonPropertyDescription("Publishes the keys that sign the tokens of ServiceAccounts.")
+  @JsonPropertyDescription("OIDC issuer that publishes the public keys for ServiceAccount tokens.")
   public Issuer oidcIssuerProfile;
 
   @JsonPropertyDescription("Security features. A feature can be disabled, but not removed.")
@@ -135,52 +139,53 @@ public class AzureManagedControlPlaneSpec {
   @JsonPropertyDescription("Not supported: declare such fields in an AzureASOManagedControlPlane.")
   public List<String> asoManagedClusterPatches;
 
-  @JsonPropertyDescription("Not supported: membership in a fleet of Azure.")
+  @JsonPropertyDescription("Not supported: membership in an Azure Kubernetes fleet.")
   public FleetMember fleetsMember;
 
-  @JsonPropertyDescription("Not supported: cluster extensions of Azure.")
+  @JsonPropertyDescription("Not supported: AKS cluster extensions.")
   public List<Extension> extensions;
 
   public static class VirtualNetwork {
-    @JsonPropertyDescription("Name of the network. Default the object's name. Immutable.")
+    @JsonPropertyDescription("Name of the network. Defaults to the object's name. Immutable.")
     public String name;
 
     @JsonPropertyDescription(
-        "Resource group of the network. Default that of the cluster. Immutable.")
+        "Resource group of the network. Defaults to the cluster's resource group. Immutable.")
     public String resourceGroup;
 
     @JsonPropertyDescription(
-        "Range of a new network. Default 10.0.0.0/8, with overlay 10.224.0.0/12. Immutable.")
+        "CIDR block of a new network. Default 10.0.0.0/8, with overlay 10.224.0.0/12. Immutable.")
     public String cidrBlock;
 
-    @JsonPropertyDescription("Subnet of the pools that name no other.")
+    @JsonPropertyDescription("Default subnet for pools that do not specify one.")
     public Subnet subnet;
   }
 
   public static class Subnet {
-    @JsonPropertyDescription("Name of the subnet. Default the object's name. Immutable.")
+    @JsonPropertyDescription("Name of the subnet. Defaults to the object's name. Immutable.")
     public String name;
 
     @JsonPropertyDescription(
-        "Range of a new subnet. Default 10.240.0.0/16, with overlay 10.224.0.0/16. Immutable.")
+        "CIDR block of a new subnet. Default 10.240.0.0/16, with overlay 10.224.0.0/16. Immutable.")
     public String cidrBlock;
 
-    @JsonPropertyDescription("Azure services that a subnet of the provider reaches directly.")
+    @JsonPropertyDescription("Service endpoints of the subnet, if the provider creates it.")
     public List<NetworkSpec.ServiceEndpointSpec> serviceEndpoints;
 
-    @JsonPropertyDescription("Not supported: Azure services with an address in the subnet.")
+    @JsonPropertyDescription("Not supported: private endpoints in the subnet.")
     public List<NetworkSpec.PrivateEndpointSpec> privateEndpoints;
   }
 
   public static class Sku {
-    @JsonPropertyDescription("The tier. Paid is an old name of Standard.")
+    @JsonPropertyDescription("The pricing tier. Paid is the former name of Standard.")
     @Default("Free")
     @OneOf({"Free", "Paid", "Standard"})
     public String tier;
   }
 
   public static class Identity {
-    @JsonPropertyDescription("Whether AKS makes the identity, or you name it.")
+    @JsonPropertyDescription(
+        "Whether AKS creates the identity (SystemAssigned) or you supply it (UserAssigned).")
     @Default("SystemAssigned")
     @OneOf({"SystemAssigned", "UserAssigned"})
     public String type;
@@ -190,7 +195,7 @@ public class AzureManagedControlPlaneSpec {
   }
 
   public static class Issuer {
-    @JsonPropertyDescription("Switches the issuer on, for good.")
+    @JsonPropertyDescription("Enables the OIDC issuer. It cannot be disabled afterward.")
     @Default("false")
     public Boolean enabled;
   }
@@ -219,25 +224,25 @@ public class AzureManagedControlPlaneSpec {
     @JsonPropertyDescription("Version of the extension.")
     public String version;
 
-    @JsonPropertyDescription("Source of new versions.")
+    @JsonPropertyDescription("Release train of the extension.")
     public String releaseTrain;
 
     @JsonPropertyDescription("Whether Azure installs new minor versions.")
     public Boolean autoUpgradeMinorVersion;
 
-    @JsonPropertyDescription("Type of the identity that AKS gives it.")
+    @JsonPropertyDescription("Type of the identity that AKS assigns to the extension.")
     public String aksAssignedIdentityType;
 
-    @JsonPropertyDescription("Type of its own identity.")
+    @JsonPropertyDescription("Type of the extension's own identity.")
     public String identity;
 
-    @JsonPropertyDescription("Its settings.")
+    @JsonPropertyDescription("Settings of the extension.")
     public Map<String, String> configurationSettings;
 
-    @JsonPropertyDescription("Its offer in the marketplace.")
+    @JsonPropertyDescription("Marketplace plan of the extension.")
     public Map<String, String> plan;
 
-    @JsonPropertyDescription("Its namespaces.")
+    @JsonPropertyDescription("Namespace scope of the extension.")
     public Map<String, String> scope;
   }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 
 /** Observed state of an AKS cluster. */
 public class AzureManagedControlPlaneStatus {
-  @JsonPropertyDescription("The API server takes requests.")
+  @JsonPropertyDescription("The API server accepts requests.")
   public Boolean ready;
 
   @JsonPropertyDescription("The API server has been ready at least once.")
@@ -18,13 +18,13 @@ public class AzureManagedControlPlaneStatus {
   @JsonPropertyDescription("Kubernetes version that the upgrade channel has reached.")
   public String autoUpgradeVersion;
 
-  @JsonPropertyDescription("The issuer of the tokens of ServiceAccounts.")
+  @JsonPropertyDescription("The OIDC issuer of ServiceAccount tokens.")
   public Issuer oidcIssuerProfile;
 
   @JsonPropertyDescription("Conditions of the object, one for each type.")
   public List<V1Beta1Condition> conditions;
 
-  @JsonPropertyDescription("Only upstream writes this list.")
+  @JsonPropertyDescription("Unused: only the upstream Azure provider sets this list.")
   public List<LongRunningOperation> longRunningOperationStates;
 
   public static class Issuer {

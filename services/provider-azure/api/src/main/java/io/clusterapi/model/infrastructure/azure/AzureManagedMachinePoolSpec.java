@@ -13,10 +13,11 @@ import java.util.Map;
 
 /** Desired state of an agent pool. Its MachinePool gives size and version. */
 public class AzureManagedMachinePoolSpec {
-  @JsonPropertyDescription("Name of the pool in AKS. Default the object's name. Immutable.")
+  @JsonPropertyDescription("Name of the pool in AKS. Defaults to the object's name. Immutable.")
   public String name;
 
-  @JsonPropertyDescription("System pools run the Pods of AKS. A cluster needs at least one.")
+  @JsonPropertyDescription(
+      "Mode of the pool. System pools run AKS system Pods; a cluster needs at least one.")
   @Required
   @OneOf({"System", "User"})
   public String mode;
@@ -30,10 +31,11 @@ public class AzureManagedMachinePoolSpec {
   @OneOf({"Linux", "Windows"})
   public String osType;
 
-  @JsonPropertyDescription("Size of the system disk; AKS chooses when absent or 0. Immutable.")
+  @JsonPropertyDescription("Size of the OS disk; AKS chooses when absent or 0. Immutable.")
   public Integer osDiskSizeGB;
 
-  @JsonPropertyDescription("An ephemeral system disk lies on the host. Immutable.")
+  @JsonPropertyDescription(
+      "Type of the OS disk. An ephemeral disk is stored on the physical host. Immutable.")
   @Default("Managed")
   @OneOf({"Ephemeral", "Managed"})
   public String osDiskType;
@@ -50,7 +52,7 @@ public class AzureManagedMachinePoolSpec {
   @Pattern("^[a-zA-Z0-9][a-zA-Z0-9._-]{0,78}[a-zA-Z0-9]$")
   public String subnetName;
 
-  @JsonPropertyDescription("Most Pods on a node. Immutable.")
+  @JsonPropertyDescription("Maximum number of Pods per node. Immutable.")
   @Min(10)
   @Max(250)
   public Integer maxPods;
@@ -64,20 +66,20 @@ public class AzureManagedMachinePoolSpec {
   @JsonPropertyDescription("Tags of the pool's scale set.")
   public Map<String, String> additionalTags;
 
-  @JsonPropertyDescription("Lets the autoscaler of AKS choose the size.")
+  @JsonPropertyDescription("Lets the AKS cluster autoscaler set the number of nodes.")
   public Scaling scaling;
 
-  @JsonPropertyDescription("Whether a spare machine is stopped or deleted.")
+  @JsonPropertyDescription("Whether a VM is deallocated or deleted on scale-down.")
   @Default("Delete")
   @OneOf({"Deallocate", "Delete"})
   public String scaleDownMode;
 
-  @JsonPropertyDescription("Azure may take Spot machines away. Immutable.")
+  @JsonPropertyDescription("Priority of the VMs. Azure may evict Spot VMs. Immutable.")
   @OneOf({"Regular", "Spot"})
   public String scaleSetPriority;
 
   @JsonPropertyDescription(
-      "Highest price per hour in US dollars; -1 means the usual price. Immutable.")
+      "Maximum price per hour in US dollars; -1 means the on-demand price. Immutable.")
   public Quantity spotMaxPrice;
 
   @JsonPropertyDescription("Lets nodes attach ultra disks. Immutable.")
@@ -92,7 +94,8 @@ public class AzureManagedMachinePoolSpec {
   @JsonPropertyDescription("Gives each node a public address. Immutable.")
   public Boolean enableNodePublicIP;
 
-  @JsonPropertyDescription("Resource ID of the range of those addresses. Immutable.")
+  @JsonPropertyDescription(
+      "Resource ID of the public IP prefix for the nodes' public addresses. Immutable.")
   public String nodePublicIPPrefixID;
 
   @JsonPropertyDescription("Settings of the kubelet. Immutable.")
@@ -101,7 +104,7 @@ public class AzureManagedMachinePoolSpec {
   @JsonPropertyDescription("Settings of Linux. Immutable.")
   public Linux linuxOSConfig;
 
-  @JsonPropertyDescription("The providerIDs of the nodes. The provider writes them.")
+  @JsonPropertyDescription("The providerIDs of the nodes. Set by the provider.")
   public List<String> providerIDList;
 
   @JsonPropertyDescription("Not supported: declare such fields in an AzureASOManagedMachinePool.")
@@ -123,51 +126,51 @@ public class AzureManagedMachinePoolSpec {
   }
 
   public static class Scaling {
-    @JsonPropertyDescription("Fewest nodes.")
+    @JsonPropertyDescription("Minimum number of nodes.")
     @Min(0)
     public Integer minSize;
 
-    @JsonPropertyDescription("Most nodes.")
+    @JsonPropertyDescription("Maximum number of nodes.")
     @Min(0)
     public Integer maxSize;
   }
 
   public static class Kubelet {
-    @JsonPropertyDescription("Further kernel settings that Pods may change, such as net.*.")
+    @JsonPropertyDescription("Unsafe sysctls that Pods may set, such as net.*.")
     public List<String> allowedUnsafeSysctls;
 
-    @JsonPropertyDescription("Most log files of a container.")
+    @JsonPropertyDescription("Maximum number of log files per container.")
     @Min(2)
     public Integer containerLogMaxFiles;
 
-    @JsonPropertyDescription("Size at which a new log file begins.")
+    @JsonPropertyDescription("Size at which a container log file is rotated.")
     public Integer containerLogMaxSizeMB;
 
     @JsonPropertyDescription("Enforces the CPU limits of containers.")
     public Boolean cpuCfsQuota;
 
-    @JsonPropertyDescription("Period of those limits in milliseconds, such as 100ms.")
+    @JsonPropertyDescription("CPU CFS quota period in milliseconds, such as 100ms.")
     @Pattern("^[0-9.]+ms$")
     public String cpuCfsQuotaPeriod;
 
-    @JsonPropertyDescription("With static, containers can get cores of their own.")
+    @JsonPropertyDescription("CPU manager policy. With static, containers can get exclusive cores.")
     @OneOf({"none", "static"})
     public String cpuManagerPolicy;
 
-    @JsonPropertyDescription("The kubelet refuses to start on a node with swap.")
+    @JsonPropertyDescription("Whether the kubelet fails to start on a node with swap enabled.")
     public Boolean failSwapOn;
 
-    @JsonPropertyDescription("Percentage of the disk at which the removal of images begins.")
+    @JsonPropertyDescription("Disk usage, in percent, at which image garbage collection starts.")
     @Min(0)
     @Max(100)
     public Integer imageGcHighThreshold;
 
-    @JsonPropertyDescription("Percentage of the disk at which the removal of images ends.")
+    @JsonPropertyDescription("Disk usage, in percent, at which image garbage collection stops.")
     @Min(0)
     @Max(100)
     public Integer imageGcLowThreshold;
 
-    @JsonPropertyDescription("Most processes in a Pod; -1 means no limit.")
+    @JsonPropertyDescription("Maximum number of processes per Pod; -1 means no limit.")
     @Min(-1)
     public Integer podMaxPids;
 
@@ -177,15 +180,15 @@ public class AzureManagedMachinePoolSpec {
   }
 
   public static class Linux {
-    @JsonPropertyDescription("Size of a swap file. It needs failSwapOn: false.")
+    @JsonPropertyDescription("Size of a swap file. Requires failSwapOn: false.")
     @Min(1)
     public Integer swapFileSizeMB;
 
-    @JsonPropertyDescription("Says when processes get huge pages.")
+    @JsonPropertyDescription("When transparent huge pages are enabled.")
     @OneOf({"always", "madvise", "never"})
     public String transparentHugePageEnabled;
 
-    @JsonPropertyDescription("Says when the kernel compacts memory for huge pages.")
+    @JsonPropertyDescription("When the kernel defragments memory for transparent huge pages.")
     @OneOf({"always", "defer", "defer+madvise", "madvise", "never"})
     public String transparentHugePageDefrag;
 

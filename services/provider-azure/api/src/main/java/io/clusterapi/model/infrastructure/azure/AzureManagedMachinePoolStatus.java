@@ -12,15 +12,17 @@ public class AzureManagedMachinePoolStatus {
   @JsonPropertyDescription("Number of nodes.")
   public Integer replicas;
 
-  @JsonPropertyDescription("Only upstream writes this field; read the conditions.")
+  @JsonPropertyDescription(
+      "Unused: only the upstream Azure provider sets this field. See the conditions.")
   public String errorReason;
 
-  @JsonPropertyDescription("Only upstream writes this field; read the conditions.")
+  @JsonPropertyDescription(
+      "Unused: only the upstream Azure provider sets this field. See the conditions.")
   public String errorMessage;
 
   @JsonPropertyDescription("Conditions of the object, one for each type.")
   public List<V1Beta1Condition> conditions;
 
-  @JsonPropertyDescription("Only upstream writes this list.")
+  @JsonPropertyDescription("Unused: only the upstream Azure provider sets this list.")
   public List<LongRunningOperation> longRunningOperationStates;
 }

@@ -12,7 +12,7 @@ public class LongRunningOperation {
   @JsonPropertyDescription("Resource group of the changed resource.")
   public String resourceGroup;
 
-  @JsonPropertyDescription("Part of the provider that began the operation.")
+  @JsonPropertyDescription("Provider component that started the operation.")
   @Required
   public String serviceName;
 
@@ -20,7 +20,7 @@ public class LongRunningOperation {
   @Required
   public String name;
 
-  @JsonPropertyDescription("Address at which Azure reports the progress.")
+  @JsonPropertyDescription("URL at which Azure reports the operation's progress.")
   @Required
   public String data;
 }

@@ -22,18 +22,20 @@ public class NetworkSpec {
   public LoadBalancerSpec apiServerLB;
 
   @JsonPropertyDescription(
-      "Load balancer for outbound traffic of nodes without NAT gateway. Default with IPv6.")
+      "Load balancer for outbound traffic of nodes without a NAT gateway. Created by default with"
+          + " IPv6.")
   public LoadBalancerSpec nodeOutboundLB;
 
   @JsonPropertyDescription("Load balancer for outbound traffic of a private control plane.")
   public LoadBalancerSpec controlPlaneOutboundLB;
 
-  @JsonPropertyDescription("Further ports of the API server's load balancer.")
+  @JsonPropertyDescription("Additional ports of the API server's load balancer.")
   @ListMap("name")
   public List<AdditionalLBPort> additionalAPIServerLBPorts;
 
   @JsonPropertyDescription(
-      "Name of the private DNS zone of an internal API server. Default the Cluster's with .capz.io. Immutable.")
+      "Name of the private DNS zone of an internal API server. Defaults to the Cluster's name plus"
+          + " .capz.io. Immutable.")
   public String privateDNSZoneName;
 
   @JsonPropertyDescription("Resource group of the private DNS zone. Immutable.")
@@ -57,13 +59,14 @@ public class NetworkSpec {
   /** A virtual network. */
   public static class VnetSpec {
     @JsonPropertyDescription(
-        "Resource group of an existing virtual network. Default that of the cluster.")
+        "Resource group of an existing virtual network. Defaults to the cluster's resource group.")
     public String resourceGroup;
 
-    @JsonPropertyDescription("Azure's identifier; set by the provider.")
+    @JsonPropertyDescription("Azure resource ID; set by the provider.")
     public String id;
 
-    @JsonPropertyDescription("Name. Default the cluster's with -vnet. Immutable.")
+    @JsonPropertyDescription(
+        "Name of the network. Defaults to the cluster's name plus -vnet. Immutable.")
     public String name;
 
     @JsonPropertyDescription("Peerings with other networks.")
@@ -114,7 +117,7 @@ public class NetworkSpec {
     @OneOf({"node", "control-plane", "bastion", "cluster", "all"})
     public String role;
 
-    @JsonPropertyDescription("Azure's identifier; set by the provider.")
+    @JsonPropertyDescription("Azure resource ID; set by the provider.")
     public String id;
 
     @JsonPropertyDescription("Name.")
@@ -125,33 +128,35 @@ public class NetworkSpec {
         "Address ranges. Default 10.0.0.0/16 for the control plane, 10.n.0.0/16 for nodes.")
     public List<String> cidrBlocks;
 
-    @JsonPropertyDescription("Its network security group.")
+    @JsonPropertyDescription("Network security group of the subnet.")
     public SecurityGroup securityGroup;
 
-    @JsonPropertyDescription("Its route table.")
+    @JsonPropertyDescription("Route table of the subnet.")
     public RouteTable routeTable;
 
     @JsonPropertyDescription("NAT gateway for outbound traffic.")
     public NatGateway natGateway;
 
-    @JsonPropertyDescription("Azure services that the subnet reaches directly.")
+    @JsonPropertyDescription("Service endpoints: Azure services that the subnet reaches directly.")
     @ListMap("service")
     public List<ServiceEndpointSpec> serviceEndpoints;
 
-    @JsonPropertyDescription("Azure services with an address in the subnet.")
+    @JsonPropertyDescription("Private endpoints: Azure services with an address in the subnet.")
     @ListMap("name")
     public List<PrivateEndpointSpec> privateEndpoints;
   }
 
   /** A network security group. */
   public static class SecurityGroup {
-    @JsonPropertyDescription("Azure's identifier; set by the provider.")
+    @JsonPropertyDescription("Azure resource ID; set by the provider.")
     public String id;
 
-    @JsonPropertyDescription("Name. Default the cluster's with -controlplane-nsg or -node-nsg.")
+    @JsonPropertyDescription(
+        "Name of the security group. Defaults to the cluster's name plus -controlplane-nsg or"
+            + " -node-nsg.")
     public String name;
 
-    @JsonPropertyDescription("Its rules.")
+    @JsonPropertyDescription("Rules of the security group.")
     @ListMap("name")
     public List<SecurityRule> securityRules;
 
@@ -207,22 +212,24 @@ public class NetworkSpec {
 
   /** A route table. */
   public static class RouteTable {
-    @JsonPropertyDescription("Azure's identifier; set by the provider.")
+    @JsonPropertyDescription("Azure resource ID; set by the provider.")
     public String id;
 
-    @JsonPropertyDescription("Name. Default the cluster's with -node-routetable.")
+    @JsonPropertyDescription(
+        "Name of the route table. Defaults to the cluster's name plus -node-routetable.")
     public String name;
   }
 
   /** A NAT gateway. */
   public static class NatGateway {
-    @JsonPropertyDescription("Azure's identifier; set by the provider.")
+    @JsonPropertyDescription("Azure resource ID; set by the provider.")
     public String id;
 
-    @JsonPropertyDescription("Its public address.")
+    @JsonPropertyDescription("Public IP address of the NAT gateway.")
     public PublicIPSpec ip;
 
-    @JsonPropertyDescription("Name. Default the cluster's with -node-natgw-n.")
+    @JsonPropertyDescription(
+        "Name of the NAT gateway. Defaults to the cluster's name plus -node-natgw-n.")
     public String name;
 
     @JsonPropertyDescription("Zone of the address; Azure chooses one when absent.")
@@ -279,10 +286,10 @@ public class NetworkSpec {
     @JsonPropertyDescription("Name of its network interface.")
     public String customNetworkInterfaceName;
 
-    @JsonPropertyDescription("Its addresses.")
+    @JsonPropertyDescription("Private IP addresses of the endpoint.")
     public List<String> privateIPAddresses;
 
-    @JsonPropertyDescription("Its application security groups.")
+    @JsonPropertyDescription("Application security groups of the endpoint.")
     public List<String> applicationSecurityGroups;
 
     @JsonPropertyDescription("Whether the owner of the service must approve the connection.")
@@ -294,10 +301,10 @@ public class NetworkSpec {
     @JsonPropertyDescription("Name of the connection.")
     public String name;
 
-    @JsonPropertyDescription("Azure's identifier of the service.")
+    @JsonPropertyDescription("Azure resource ID of the service.")
     public String privateLinkServiceID;
 
-    @JsonPropertyDescription("Parts of the service that are used.")
+    @JsonPropertyDescription("Group IDs of the service's subresources to connect to.")
     public List<String> groupIDs;
 
     @JsonPropertyDescription("Message for the person who approves the connection.")
@@ -307,17 +314,18 @@ public class NetworkSpec {
 
   /** A load balancer. */
   public static class LoadBalancerSpec {
-    @JsonPropertyDescription("Azure's identifier; set by the provider.")
+    @JsonPropertyDescription("Azure resource ID; set by the provider.")
     public String id;
 
     @JsonPropertyDescription("Name. Immutable.")
     public String name;
 
-    @JsonPropertyDescription("Its addresses.")
+    @JsonPropertyDescription("Frontend IP addresses of the load balancer.")
     @ListMap("name")
     public List<FrontendIP> frontendIPs;
 
-    @JsonPropertyDescription("Number of addresses of an outbound load balancer. It can only grow.")
+    @JsonPropertyDescription(
+        "Number of frontend IP addresses of an outbound load balancer. Cannot be decreased.")
     public Integer frontendIPsCount;
 
     @JsonPropertyDescription("Pool of machines behind the load balancer.")
@@ -353,7 +361,8 @@ public class NetworkSpec {
   /** The machines behind a load balancer. */
   public static class BackendPool {
     @JsonPropertyDescription(
-        "Name. Default the load balancer's with -backendPool or -outboundBackendPool.")
+        "Name of the backend pool. Defaults to the load balancer's name plus -backendPool or"
+            + " -outboundBackendPool.")
     public String name;
   }
 }

@@ -7,7 +7,7 @@ public class ResourceStatus {
   @JsonPropertyDescription("The embedded resource.")
   public Resource resource;
 
-  @JsonPropertyDescription("Azure has the resource as declared.")
+  @JsonPropertyDescription("The resource exists in Azure as declared.")
   public Boolean ready;
 
   public static class Resource {

@@ -73,7 +73,7 @@ public final class AsoRules implements Rules {
     } else if (found.size() > 1) {
       problems.forbidden(
           found.get(1).field(),
-          "found a second %s: give it its own %s".formatted(kind.kind(), holder.kind()));
+          "found a second %s: move it to a separate %s".formatted(kind.kind(), holder.kind()));
     }
   }
 
@@ -96,7 +96,7 @@ public final class AsoRules implements Rules {
       problems.invalid(
           EntryRules.annotationField(resource, EmbeddedResource.CREDENTIAL_FROM),
           resource.credentialSecret(),
-          "all entries use one Secret: name that of " + earlier.get(0).field());
+          "all entries must use the same Secret: specify the Secret of " + earlier.get(0).field());
     }
   }
 
@@ -123,7 +123,7 @@ public final class AsoRules implements Rules {
       problems.invalid(
           EntryRules.annotationField(resource, EmbeddedResource.POLICY),
           resource.policy().text(),
-          "Azure deletes a resource with its owner: give %s this policy too"
+          "Azure deletes a resource together with its owner: set the same policy on %s"
               .formatted(parent.get().field()));
     }
   }
@@ -158,7 +158,8 @@ public final class AsoRules implements Rules {
     } else if (before.kind() == EmbeddedKind.RESOURCE_GROUP && !isKept(before)) {
       problems.forbidden(
           RESOURCES,
-          "%s is missing, and it may hold the cluster: keep the entry, or first give it the annotation %s: detach-on-delete"
+          ("%s was removed from the list, but it may contain the cluster: keep the entry, or first"
+                  + " give it the annotation %s: detach-on-delete")
               .formatted(before, EmbeddedResource.POLICY));
     }
   }

@@ -24,14 +24,14 @@ record AsoTemplateRules(AsoKind holder) implements Rules {
     for (FieldError error : found.errors()) {
       if (error.type() == FieldError.Type.INVALID
           || error.type() == FieldError.Type.NOT_SUPPORTED) {
-        problems.warn(error + "; a patch of the class must replace the value");
+        problems.warn(error + "; a ClusterClass patch must replace the value");
       } else {
         problems.add(error);
       }
     }
     for (String field : List.of(".providerIDList", ".controlPlaneEndpoint")) {
       if (!Trees.at(object, SPEC + field).isEmpty()) {
-        problems.forbidden(SPEC + field, "cannot be set in a template: the provider writes it");
+        problems.forbidden(SPEC + field, "cannot be set in a template: the provider sets it");
       }
     }
     TemplateRules.metadata(object, problems);

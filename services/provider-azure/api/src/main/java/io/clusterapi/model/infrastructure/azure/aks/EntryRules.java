@@ -47,7 +47,7 @@ record EntryRules(AsoKind holder, boolean complete, Problems problems) {
         problems.invalid(
             resource.field("metadata.namespace"),
             namespace,
-            "an entry is in the namespace of its object: remove the field");
+            "must match the namespace of the enclosing object: remove the field");
       }
       resource
           .entry()
@@ -80,7 +80,8 @@ record EntryRules(AsoKind holder, boolean complete, Problems problems) {
     } else if (kind.isEmpty()) {
       problems.forbidden(
           path + ".kind",
-          "%.64s is not supported: make the resource in Azure, and refer to it by armId; this list takes %s"
+          ("%.64s is not supported: create the resource in Azure, and refer to it by armId; this"
+                  + " list accepts %s")
               .formatted(name, served));
     } else if (!holder.mayEmbed(kind.get())) {
       problems.forbidden(
@@ -97,7 +98,7 @@ record EntryRules(AsoKind holder, boolean complete, Problems problems) {
     }
     if (kind.apiVersions().contains(version.asText())) {
       problems.warn(
-          "%s: the entry has the fields and defaults of %s"
+          "%s: the entry is interpreted with the fields and defaults of %s"
               .formatted(resource.field("apiVersion"), kind.apiVersion()));
     } else {
       problems.invalid(

@@ -10,7 +10,8 @@ import java.util.Set;
 /** Warns of the upgrades that AKS begins by itself, unless the user has given AKS a schedule. */
 final class OwnUpgrades {
   private static final String WARNING =
-      "%s: with %s, AKS %s by itself, outside every MaintenanceWindow and RolloutPolicy; set %s, or add a MaintenanceConfiguration with the azureName %s";
+      "%s: with %s, AKS %s automatically, ignoring any MaintenanceWindow or RolloutPolicy; set %s,"
+          + " or add a MaintenanceConfiguration with the azureName %s";
   private static final String OF_VERSIONS = "aksManagedAutoUpgradeSchedule";
   private static final String OF_IMAGES = "aksManagedNodeOSUpgradeSchedule";
 

@@ -52,7 +52,7 @@ public record SpecRules(EmbeddedResource resource, Problems problems) {
       refuseIf(
           Trees.at(before, path).asBoolean() && !at(path).asBoolean(),
           path,
-          "AKS cannot turn this off: keep it true");
+          "AKS cannot disable this feature once it is enabled: keep it true");
     }
     for (String name : List.of("networkMode", "ipFamilies", "serviceCidrs")) {
       checkNetworkChange("networkProfile." + name, before);
@@ -98,16 +98,17 @@ public record SpecRules(EmbeddedResource resource, Problems problems) {
     refuseIf(
         at(identities).size() != (is("identity.type", "UserAssigned") ? 1 : 0),
         identities,
-        "list one identity with the type UserAssigned, and none with SystemAssigned");
+        "must list exactly one identity if identity.type is UserAssigned, and none if it is"
+            + " SystemAssigned");
     refuseIf(
         is("disableLocalAccounts", "true") && !is("aadProfile.managed", "true"),
         "disableLocalAccounts",
-        "nobody could log in: also set aadProfile.managed to true");
+        "nobody could log in without local accounts: also set aadProfile.managed to true");
     String ranges = "apiServerAccessProfile.authorizedIPRanges";
     refuseIf(
         has(ranges) && is("apiServerAccessProfile.enablePrivateCluster", "true"),
         ranges,
-        "a private cluster has no public address: remove the ranges");
+        "a private cluster has no public address: remove the authorized IP ranges");
   }
 
   private void checkExports() {
@@ -121,7 +122,7 @@ public record SpecRules(EmbeddedResource resource, Problems problems) {
         problems.invalid(
             export.field() + ".name",
             export.name(),
-            "a Secret of this name holds keys or credentials: choose another name");
+            "this Secret name is reserved for certificates or credentials: choose another name");
       }
     }
     String admin = "operatorSpec.secrets.adminCredentials";
@@ -129,11 +130,11 @@ public record SpecRules(EmbeddedResource resource, Problems problems) {
     refuseIf(
         has(user) && at(user).equals(at(admin)),
         user,
-        "adminCredentials has this place: choose another name");
+        "adminCredentials already uses this Secret and key: choose another name");
     refuseIf(
         has(admin) && is("disableLocalAccounts", "true"),
         admin,
-        "AKS has no such kubeconfig with disableLocalAccounts: use userCredentials");
+        "AKS issues no admin kubeconfig when disableLocalAccounts is true: use userCredentials");
   }
 
   private void checkPool() {
@@ -142,19 +143,19 @@ public record SpecRules(EmbeddedResource resource, Problems problems) {
       problems.invalid(
           resource.azureNameField(),
           resource.azureName(),
-          "the name of a Windows pool has at most %d characters: set a shorter spec.azureName"
+          "the name of a Windows pool must have at most %d characters: set a shorter spec.azureName"
               .formatted(LONGEST_WINDOWS_NAME));
     }
     refuseIf(
         has("osSKU") && windows != at("osSKU").asText().startsWith("Windows"),
         "osSKU",
-        "must fit osType, which is Linux by default");
+        "must match osType, which is Linux by default");
     if (is("mode", "System")) {
-      refuseIf(windows, "osType", "a System pool runs Linux: use mode User");
+      refuseIf(windows, "osType", "a System pool must run Linux: use mode User");
       refuseIf(
           is("scaleSetPriority", "Spot"),
           "scaleSetPriority",
-          "a System pool has no Spot nodes: use mode User");
+          "a System pool cannot have Spot nodes: use mode User");
       for (String size : List.of("count", "minCount")) {
         refuseIf(is(size, "0"), size, "a System pool needs at least 1 node");
       }
@@ -177,7 +178,7 @@ public record SpecRules(EmbeddedResource resource, Problems problems) {
           has(bound) != automatic,
           bound,
           automatic
-              ? "enableAutoScaling needs both bounds"
+              ? "enableAutoScaling requires both minCount and maxCount"
               : "set enableAutoScaling to true, or remove the field");
     }
     refuseIf(
@@ -191,7 +192,7 @@ public record SpecRules(EmbeddedResource resource, Problems problems) {
     refuseIf(
         !has(window) && resource.azureName().startsWith("aksManaged"),
         window,
-        "a schedule of upgrades needs a window");
+        "an upgrade schedule requires a maintenance window");
     refuseIf(
         has(window) && at(window + ".schedule").size() != 1,
         window + ".schedule",

@@ -24,7 +24,7 @@ public final class VersionRules {
       Problems problems) {
     String version = Trees.text(object, FIELD);
     if (!version.isEmpty() && !FORM.matcher(version).matches()) {
-      problems.invalid(FIELD, version, "must be a version of AKS, such as v1.33.2");
+      problems.invalid(FIELD, version, "must be an AKS version, such as v1.33.2");
       return;
     }
     for (EmbeddedResource resource : resources) {
@@ -33,7 +33,7 @@ public final class VersionRules {
         problems.invalid(
             resource.field("spec.kubernetesVersion"),
             embedded,
-            "spec.version is %s: write the version only there"
+            "spec.version is %s: set the version only in that field"
                 .formatted(version.isEmpty() ? "not set" : version));
       }
     }

@@ -57,7 +57,8 @@ final class AzureAddressRules {
             found.invalid(
                 path,
                 name,
-                "an address serves one resource, and %s names it too: choose another name"
+                ("a public IP address can belong to only one resource, and %s already uses this"
+                        + " one: choose another name")
                     .formatted(other));
           }
         });
@@ -65,7 +66,7 @@ final class AzureAddressRules {
   }
 
   static void update(ObjectNode object, ObjectNode old, Problems problems) {
-    String inUse = "the API server is behind it; create another cluster";
+    String inUse = "the API server depends on it; create another cluster";
     ChangedPaths.refuse(object, old, API + ".backendPool", inUse, problems);
     JsonNode frontends = Trees.at(object, API + ".frontendIPs");
     for (JsonNode before : Trees.at(old, API + ".frontendIPs")) {
@@ -73,7 +74,7 @@ final class AzureAddressRules {
           && frontends.valueStream().noneMatch(before::equals)) {
         problems.forbidden(
             API + ".frontendIPs",
-            "the entry %s can be neither removed nor changed: %s"
+            "the entry %s cannot be removed or changed: %s"
                 .formatted(before.path("name").asText(), inUse));
       }
     }
@@ -129,7 +130,8 @@ final class AzureAddressRules {
       problems.invalid(
           path + "." + field,
           value,
-          "the name %s makes a new resource while %s still holds this value: change it too, or keep the name"
+          ("renaming to %s creates a new resource while %s still uses this value: change the value"
+                  + " too, or keep the old name")
               .formatted(name, holder));
     }
   }

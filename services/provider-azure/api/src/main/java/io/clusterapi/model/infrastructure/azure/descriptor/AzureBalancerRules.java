@@ -51,7 +51,8 @@ final class AzureBalancerRules {
         && Trees.text(network, "apiServerLB.type").equals("Public")) {
       problems.forbidden(
           path + ".controlPlaneOutboundLB",
-          "only an internal API server needs it: the public load balancer is the way out already");
+          "only allowed with an internal API server: the public load balancer already handles"
+              + " outbound traffic");
     }
   }
 
@@ -92,8 +93,8 @@ final class AzureBalancerRules {
         problems.forbidden(
             at + ".publicIP",
             internal
-                ? "an internal load balancer has none"
-                : "an entry has one address: give the privateIP an entry of its own");
+                ? "an internal load balancer cannot have a public IP address"
+                : "an entry can have only one address: move the privateIP to a separate entry");
       }
       if (address.isEmpty()) {
         continue;
@@ -110,8 +111,8 @@ final class AzureBalancerRules {
           path + ".frontendIPs",
           frontends,
           internal
-              ? "an internal API server has exactly one address, with a privateIP"
-              : "the API server has exactly one public address, and at most one privateIP");
+              ? "an internal API server must have exactly one address, with a privateIP"
+              : "the API server must have exactly one public address, and at most one privateIP");
     }
   }
 
@@ -129,15 +130,17 @@ final class AzureBalancerRules {
     for (int i = 0; i < frontends.size(); i++) {
       String at = path + ".frontendIPs[" + i + "]";
       if (Trees.text(frontends.get(i), "publicIP.name").isEmpty()) {
-        problems.required(at + ".publicIP.name", "the way to the outside needs a public address");
+        problems.required(at + ".publicIP.name",
+            "an outbound load balancer requires a public IP address");
       }
       if (!frontends.get(i).path("privateIP").asText().isEmpty()) {
-        problems.forbidden(at + ".privateIP", "a public load balancer has none");
+        problems.forbidden(at + ".privateIP",
+            "a public load balancer cannot have a private IP address");
       }
     }
     if (balancer.path("type").asText().equals("Internal")) {
       problems.invalid(
-          path + ".type", "Internal", "the way to the outside is a public load balancer");
+          path + ".type", "Internal", "an outbound load balancer must be Public");
     }
   }
 
@@ -159,7 +162,7 @@ final class AzureBalancerRules {
       String zone = zones.get(i).asText();
       if (!ZONE.matcher(zone).matches() || !distinct.add(zone)) {
         problems.invalid(
-            path + ".availabilityZones[" + i + "]", zone, "must be 1, 2 or 3, and each once");
+            path + ".availabilityZones[" + i + "]", zone, "must be 1, 2 or 3, without duplicates");
       }
     }
   }
@@ -172,7 +175,7 @@ final class AzureBalancerRules {
         continue;
       }
       if (Trees.at(object, path).isMissingNode()) {
-        problems.forbidden(path, "cannot be removed: machines are behind it");
+        problems.forbidden(path, "cannot be removed: machines use this load balancer");
         continue;
       }
       for (String fixed :
@@ -195,7 +198,7 @@ final class AzureBalancerRules {
         if (fixed && after.valueStream().noneMatch(before::equals)) {
           problems.forbidden(
               path + ".frontendIPs",
-              "the entry %s can be neither removed nor changed"
+              "the entry %s cannot be removed or changed"
                   .formatted(before.path("name").asText()));
         }
       }

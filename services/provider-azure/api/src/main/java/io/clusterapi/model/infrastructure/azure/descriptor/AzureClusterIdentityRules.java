@@ -65,24 +65,26 @@ final class AzureClusterIdentityRules implements Rules {
     String path = "spec.userAssignedIdentityCredentialsPath";
     boolean credentials = !Trees.text(object, path).isEmpty();
     if (!clientId && !type.equals("UserAssignedIdentityCredential")) {
-      problems.required("spec.clientID", "credentials of type " + type + " have a client ID");
+      problems.required("spec.clientID", "credentials of type " + type + " require a client ID");
     }
     boolean password = type.equals("ServicePrincipal") || type.equals("ManualServicePrincipal");
     if (password && !secret) {
       problems.required(
-          "spec.clientSecret.name", "a service principal has its password in the key clientSecret");
+          "spec.clientSecret.name",
+              "a service principal requires a Secret with its password in the key clientSecret");
     }
     if (type.equals("ServicePrincipalCertificate") && secret == file) {
       problems.required(
           "spec.certPath",
-          "exactly one of certPath and clientSecret says where the certificate is");
+          "exactly one of certPath and clientSecret must be set to provide the certificate");
     }
     boolean byIdentity = type.equals("UserAssignedMSI") || type.equals("WorkloadIdentity");
     if (byIdentity && secret) {
-      problems.forbidden("spec.clientSecret", "credentials of type " + type + " have no password");
+      problems.forbidden("spec.clientSecret", "credentials of type " + type +
+          " do not use a password");
     }
     if (!type.equals("UserAssignedIdentityCredential") && credentials) {
-      problems.forbidden(path, "only type UserAssignedIdentityCredential has it");
+      problems.forbidden(path, "can only be set when type is UserAssignedIdentityCredential");
     }
     // The type cannot change, so an identity that an earlier release stored stays writable.
     if (type.equals("UserAssignedIdentityCredential") && existing.isEmpty()) {

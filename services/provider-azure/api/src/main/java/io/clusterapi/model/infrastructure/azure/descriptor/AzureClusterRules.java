@@ -77,8 +77,8 @@ final class AzureClusterRules implements Rules {
           name,
           "must be at most "
               + LONGEST_NAME
-              + " lower-case letters, digits and hyphens, since names of Azure resources are made"
-              + " of it");
+              + " lower-case letters, digits and hyphens, because Azure resource names are derived"
+                + " from it");
     }
     JsonNode spec = object.path("spec");
     AzureClusterSpecRules.check(spec, "spec", problems);
@@ -87,7 +87,7 @@ final class AzureClusterRules implements Rules {
       AzureClusterSpecRules.checkNesting(spec, "spec", problems);
     }
     if (Trees.text(spec, "identityRef.name").isEmpty()) {
-      problems.required("spec.identityRef", "the name of an AzureClusterIdentity must be given");
+      problems.required("spec.identityRef", "must specify the name of an AzureClusterIdentity");
     }
     NewValues.refuse(object, existing, AzureClusterRules::refusals, problems);
     for (String field : List.of("securityGroup", "routeTable", "natGateway")) {
@@ -115,7 +115,8 @@ final class AzureClusterRules implements Rules {
       all.addAll(AzureAddressRules.findUnusable(object));
     }
     if (Trees.text(object, "spec.subscriptionID").isEmpty()) {
-      all.add(FieldError.required("spec.subscriptionID", "the ID of an Azure subscription"));
+      all.add(FieldError.required("spec.subscriptionID",
+          "must specify the ID of an Azure subscription"));
     }
     JsonNode subnets = Trees.at(object, "spec.networkSpec.subnets");
     for (int i = 0; i < subnets.size(); i++) {
@@ -123,7 +124,8 @@ final class AzureClusterRules implements Rules {
           && Trees.text(subnets.path(i), "role").equals("bastion")) {
         all.add(
             FieldError.required(
-                "spec.networkSpec.subnets[" + i + "].cidrBlocks", "an IPv4 range of the network"));
+                "spec.networkSpec.subnets[" + i + "].cidrBlocks",
+                    "must specify an IPv4 range within the virtual network"));
       }
     }
     return all;
@@ -227,7 +229,7 @@ final class AzureClusterRules implements Rules {
             "spec.networkSpec.subnets",
             "the subnet "
                 + before.path("name").asText()
-                + " can be neither removed nor given another name");
+                + " cannot be removed or renamed");
       }
     }
   }

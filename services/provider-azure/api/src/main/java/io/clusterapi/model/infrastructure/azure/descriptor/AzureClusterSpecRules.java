@@ -48,7 +48,7 @@ final class AzureClusterSpecRules {
     peerings(network.path("vnet"), at + ".vnet.peerings", problems);
     bastion(spec, path + ".bastionSpec.azureBastion", problems);
     if (spec.has("extendedLocation") && Trees.text(spec, "extendedLocation.name").isEmpty()) {
-      problems.required(path + ".extendedLocation.name", "the name of an edge zone must be given");
+      problems.required(path + ".extendedLocation.name", "must specify the name of an edge zone");
     }
     name(network.path("privateDNSZoneName"), DNS_ZONE, at + ".privateDNSZoneName", problems);
     name(
@@ -60,7 +60,7 @@ final class AzureClusterSpecRules {
     if (zone && !Trees.text(network, "apiServerLB.type").equals("Internal")) {
       problems.forbidden(
           at + ".privateDNSZoneName",
-          "a private DNS zone can only be named when apiServerLB.type is Internal");
+          "a private DNS zone can only be specified when apiServerLB.type is Internal");
     }
   }
 
@@ -96,7 +96,8 @@ final class AzureClusterSpecRules {
     JsonNode peerings = vnet.path("peerings");
     if (peerings.size() > MOST_PEERINGS) {
       problems.invalid(
-          path, Integer.toString(peerings.size()), "at most " + MOST_PEERINGS + " peerings");
+          path, Integer.toString(peerings.size()),
+              "must have at most " + MOST_PEERINGS + " peerings");
       return;
     }
     Set<String> names = new HashSet<>(Set.of(vnet.path("name").asText().toLowerCase(Locale.ROOT)));
@@ -120,7 +121,7 @@ final class AzureClusterSpecRules {
     name(Trees.at(bastion, "publicIP.name"), BASTION, path + ".publicIP.name", problems);
     if (bastion.path("enableTunneling").asBoolean()
         && !bastion.path("sku").asText().equals("Standard")) {
-      problems.invalid(path + ".enableTunneling", "true", "needs the sku Standard");
+      problems.invalid(path + ".enableTunneling", "true", "requires sku: Standard");
     }
     JsonNode subnet = bastion.path("subnet");
     if (!subnet.path("name").asText(BASTION_SUBNET).equals(BASTION_SUBNET)) {
@@ -137,7 +138,7 @@ final class AzureClusterSpecRules {
       problems.invalid(
           path + ".subnet.cidrBlocks",
           ranges,
-          "must begin with an IPv4 range of /27 or more addresses");
+          "the first entry must be an IPv4 range of size /27 or larger");
     }
   }
 

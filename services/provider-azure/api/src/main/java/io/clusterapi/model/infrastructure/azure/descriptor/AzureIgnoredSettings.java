@@ -72,7 +72,8 @@ final class AzureIgnoredSettings {
           addIfSet(
               subnet,
               field,
-              "the subnet %s names %s first and describes it: set the value there, or choose another name"
+              ("subnet %s is the first to reference %s, so its settings apply: set the value there,"
+                      + " or choose another name")
                   .formatted(Trees.text(first, "name"), name),
               found);
         }
@@ -83,7 +84,8 @@ final class AzureIgnoredSettings {
 
   private static List<Ignored> findAll(ObjectNode object) {
     List<Ignored> found = new ArrayList<>();
-    String why = "the provider changes nothing in a network of your own: set it in Azure";
+    String why =
+        "the provider does not modify a virtual network that you supplied: set the value in Azure";
     for (JsonNode subnet : Trees.at(object, SUBNETS)) {
       SHARED.forEach(field -> addIfSet(subnet, field, why, found));
       addIfSet(subnet, "serviceEndpoints", why, found);

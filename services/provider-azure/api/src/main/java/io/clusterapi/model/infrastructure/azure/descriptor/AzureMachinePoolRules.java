@@ -78,7 +78,8 @@ final class AzureMachinePoolRules implements Rules {
     boolean noSurge = isZero(object, ROLLING + ".maxSurge", "1", problems);
     if (isZero(object, ROLLING + ".maxUnavailable", "0", problems) && noSurge) {
       problems.forbidden(
-          ROLLING, "maxSurge and maxUnavailable cannot both be 0: nothing could ever be replaced");
+          ROLLING,
+              "maxSurge and maxUnavailable cannot both be 0: no instance could ever be replaced");
     }
     existing.filter(NotCreated::mayHaveMain).ifPresent(old -> checkUpdate(object, old, problems));
   }
@@ -99,7 +100,7 @@ final class AzureMachinePoolRules implements Rules {
         && !misplaced
         && !region(object).equalsIgnoreCase(region(old))) {
       ChangedPaths.refuse(
-          object, old, LOCATION, "the scale set stays in its cluster's region", problems);
+          object, old, LOCATION, "the scale set must stay in its cluster's region", problems);
     }
   }
 

@@ -127,7 +127,8 @@ final class AzureMachineSpecRules {
     if (gallery.isObject() && gallery.has("subscriptionID") != gallery.has("resourceGroup")) {
       problems.required(
           path + ".computeGallery",
-          "subscriptionID and resourceGroup come together; a community gallery has neither");
+          "subscriptionID and resourceGroup must be set together; omit both for a community"
+              + " gallery");
     }
   }
 
@@ -137,7 +138,8 @@ final class AzureMachineSpecRules {
     boolean named = !spec.path("userAssignedIdentities").isEmpty();
     if (kind.equals("UserAssigned") && !named) {
       problems.required(
-          path + ".userAssignedIdentities", "must name one when identity is UserAssigned");
+          path + ".userAssignedIdentities",
+              "must have at least one entry when identity is UserAssigned");
     }
     boolean role = spec.has("systemAssignedIdentityRole") || spec.has("roleAssignmentName");
     if (role && !kind.equals("SystemAssigned")) {

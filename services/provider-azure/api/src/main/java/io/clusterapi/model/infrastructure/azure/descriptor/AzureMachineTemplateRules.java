@@ -24,13 +24,14 @@ final class AzureMachineTemplateRules implements Rules {
     for (String field : new String[] {"providerID", "roleAssignmentName"}) {
       if (spec.has(field)) {
         problems.forbidden(
-            SPEC + "." + field, "cannot be set in a template: it belongs to one machine");
+            SPEC + "." + field,
+                "cannot be set in a template: the value is specific to one machine");
       }
     }
     if (!Trees.text(spec, "systemAssignedIdentityRole.name").isEmpty()) {
       problems.forbidden(
           SPEC + ".systemAssignedIdentityRole.name",
-          "cannot be set in a template: it belongs to one machine");
+          "cannot be set in a template: the value is specific to one machine");
     }
     NewValues.refuse(
         object, existing, one -> AzureRefusals.ofMachine(Trees.at(one, SPEC), SPEC), problems);

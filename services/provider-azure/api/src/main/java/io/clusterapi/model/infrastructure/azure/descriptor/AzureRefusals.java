@@ -40,7 +40,7 @@ public final class AzureRefusals {
     }
     if (!spec.path("controlPlaneEnabled").asBoolean(true)) {
       problems.forbidden(
-          path + ".controlPlaneEnabled", "a cluster without control plane is not supported");
+          path + ".controlPlaneEnabled", "a cluster without a control plane is not supported");
     }
     String bastion = ".bastionSpec.azureBastion.subnet";
     JsonNode ofBastion = Trees.at(spec, bastion.substring(1));

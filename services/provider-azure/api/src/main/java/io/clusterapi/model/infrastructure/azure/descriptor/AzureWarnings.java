@@ -26,7 +26,7 @@ final class AzureWarnings {
     for (String field : List.of("subnetName", "acceleratedNetworking")) {
       if (spec.has(field) && !spec.get(field).equals(spec.at("/networkInterfaces/0/" + field))) {
         problems.warn(
-            "%s.%s has no effect beside networkInterfaces: set it in networkInterfaces[0]"
+            "%s.%s has no effect when networkInterfaces is set: set it in networkInterfaces[0]"
                 .formatted(path, field));
       }
     }
@@ -39,17 +39,19 @@ final class AzureWarnings {
     }
     if (ofSystem || !UNCACHED_STORAGE.contains(type)) {
       problems.warn(
-          "%s.managedDisk.storageAccountType is %s: use one of %s, or only for data disks %s"
+          "%s.managedDisk.storageAccountType is %s: use one of %s, or, for data disks only, %s"
               .formatted(path, type, OS_STORAGE, UNCACHED_STORAGE));
     } else if (!Trees.text(disk, "cachingType").equals("None")) {
-      problems.warn("%s.cachingType: Azure has no cache for %s: set None".formatted(path, type));
+      problems.warn(
+          "%s.cachingType: Azure does not support caching for %s: set None".formatted(path, type));
     }
   }
 
   private static void diagnostics(JsonNode boot, String path, Problems problems) {
     boolean own = Trees.text(boot, "storageAccountType").equals("UserManaged");
     if (own && !boot.has("userManaged")) {
-      problems.warn(path + " names no storage account, so Azure uses its own: set userManaged");
+      problems.warn(path +
+          " specifies no storage account, so Azure uses a managed one: set userManaged");
     } else if (!own && boot.has("userManaged")) {
       problems.warn(path + ".userManaged has no effect: set storageAccountType to UserManaged");
     }
@@ -106,7 +108,7 @@ final class AzureWarnings {
   private static void form(
       JsonNode value, String pattern, String path, String wanted, Problems problems) {
     if (!value.asText().matches("(?i)" + pattern)) {
-      problems.warn("%s: wanted %s, found %s".formatted(path, wanted, value));
+      problems.warn("%s: expected %s, found %s".formatted(path, wanted, value));
     }
   }
 }

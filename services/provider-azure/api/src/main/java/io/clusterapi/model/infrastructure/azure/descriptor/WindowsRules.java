@@ -34,7 +34,7 @@ public final class WindowsRules {
   public static List<FieldError> refusals(JsonNode object, String holder, String spec) {
     Problems problems = new Problems();
     if (usesDefaultImage(Trees.at(object, holder + spec))) {
-      String otherwise = ", or name an image in " + holder + spec + ".image";
+      String otherwise = ", or specify an image in " + holder + spec + ".image";
       String runtime = holder + ANNOTATIONS + RUNTIME;
       if (!Trees.text(object, runtime).matches("(containerd)?")) {
         problems.invalid(runtime, Trees.at(object, runtime), "use containerd" + otherwise);
@@ -64,7 +64,8 @@ public final class WindowsRules {
       problems.warn(
           holder
               + spec
-              + ".sshPublicKey has no effect on Windows: put the key into users of the KubeadmConfig");
+              + ".sshPublicKey has no effect on Windows: add the key to the users field of the"
+                + " KubeadmConfig");
     }
     String outer = Trees.text(object, ANNOTATIONS + SERVER);
     if (usesDefaultImage(host)
@@ -85,7 +86,8 @@ public final class WindowsRules {
       problems.invalid(
           path,
           Trees.text(pool, path),
-          "the scale set exists: keep the annotation, and name another image in spec.template.image");
+          "cannot be changed once the scale set exists: keep the annotation, and specify another"
+              + " image in spec.template.image");
     }
   }
 }

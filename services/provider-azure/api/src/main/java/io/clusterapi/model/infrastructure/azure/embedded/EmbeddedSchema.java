@@ -81,7 +81,8 @@ public final class EmbeddedSchema {
       problems.invalid(
           reference.field(),
           node,
-          "a resource of this type cannot be embedded: make it in Azure, and write its armId");
+          "a resource of this type cannot be embedded: create it in Azure, and refer to it by"
+              + " armId");
     } else if (reference.byId() ? node.size() > 1 : reference.name().isEmpty()) {
       problems.invalid(reference.field(), node, "must have either armId or a name");
     } else if (reference.kind().isPresent()) {

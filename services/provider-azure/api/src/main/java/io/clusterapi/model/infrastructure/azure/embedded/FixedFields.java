@@ -53,7 +53,7 @@ record FixedFields(EmbeddedResource resource, Problems problems) {
     String advice =
         switch (resource.kind()) {
           case AGENT_POOL -> "add a MachinePool with the new value, and then delete this pool";
-          case MANAGED_CLUSTER -> "make a new cluster";
+          case MANAGED_CLUSTER -> "create a new cluster";
           default -> "declare another resource under a new name";
         };
     problems.immutable(path, after, before, advice);

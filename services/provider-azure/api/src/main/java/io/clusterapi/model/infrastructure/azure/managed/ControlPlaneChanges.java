@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /** The edits of an AzureManagedControlPlane that the API refuses. */
 final class ControlPlaneChanges {
-  private static final String NEW_CLUSTER = "make a new cluster";
+  private static final String NEW_CLUSTER = "create a new cluster";
   private static final List<String> OF_GROUP_AND_NETWORK =
       List.of(
           "subscriptionID",
@@ -51,7 +51,7 @@ final class ControlPlaneChanges {
         Stream.of("disableLocalAccounts", "networkPluginMode").filter(stored::has).toList(),
         NEW_CLUSTER);
     if (stored.isOn("oidcIssuerProfile.enabled")) {
-      spec.keep(stored, List.of("oidcIssuerProfile.enabled"), "AKS cannot switch the issuer off");
+      spec.keep(stored, List.of("oidcIssuerProfile.enabled"), "AKS cannot disable the OIDC issuer");
     }
     spec.refuseIf(
         !stored.has("networkPluginMode") && stored.has("networkPolicy"),
@@ -62,7 +62,7 @@ final class ControlPlaneChanges {
   }
 
   private static void checkRemovals(SpecCheck spec, SpecCheck stored) {
-    refuseRemoval(spec, stored, "aadProfile", "AKS cannot switch Entra ID off");
+    refuseRemoval(spec, stored, "aadProfile", "AKS cannot disable Entra ID authentication");
     refuseRemoval(spec, stored, "autoUpgradeProfile.upgradeChannel", "set it to none");
     stored
         .at("securityProfile")

@@ -50,7 +50,8 @@ final class ControlPlaneRules extends DeprecatedRules {
       spec.problems()
           .warn(
               spec.pathOf(channel)
-                  + ": AKS upgrades the cluster by itself, outside every MaintenanceWindow and RolloutPolicy");
+                  + ": AKS upgrades the cluster automatically, ignoring any MaintenanceWindow or"
+                    + " RolloutPolicy");
     }
     checkPlugins(spec);
     spec.match(
@@ -78,18 +79,18 @@ final class ControlPlaneRules extends DeprecatedRules {
               name,
               "Azure reserves the words microsoft and windows: choose another name");
     }
-    spec.require("resourceGroupName", "name the resource group of the cluster");
+    spec.require("resourceGroupName", "must specify the resource group of the cluster");
     spec.match("location", ".*\\S.*", "must be a region, such as westeurope");
-    spec.require("subscriptionID", "the ID of an Azure subscription");
+    spec.require("subscriptionID", "must specify the ID of an Azure subscription");
     spec.match("subscriptionID", "[-\\w]{1,64}", "must be the ID of an Azure subscription");
-    spec.require("identityRef.name", "the name of an AzureClusterIdentity must be given");
+    spec.require("identityRef.name", "must specify the name of an AzureClusterIdentity");
     Names.dnsLabel(spec.text("identityRef.namespace"))
         .ifPresent(rule -> spec.refuseIf(true, "identityRef.namespace", rule));
     spec.match("identityRef.kind", "AzureClusterIdentity", "must be AzureClusterIdentity");
     spec.refuseIf(
         spec.text("nodeResourceGroupName").length() > LONGEST_NODE_GROUP,
         "nodeResourceGroupName",
-        "AKS allows " + LONGEST_NODE_GROUP + " characters: declare a shorter name");
+        "AKS allows at most " + LONGEST_NODE_GROUP + " characters: declare a shorter name");
     checkAddresses(spec);
     checkLogins(spec);
     checkVault(spec);
@@ -147,11 +148,12 @@ final class ControlPlaneRules extends DeprecatedRules {
         !key.matches("(?s)(ssh|ecdsa)-\\S+ .+"),
         "sshPublicKey",
         "must be an SSH public key (ssh-rsa ...) in base64");
-    spec.match("aadProfile.managed", "true", "must be true: AKS has retired the other form");
+    spec.match("aadProfile.managed", "true",
+        "must be true: AKS has retired the legacy Entra ID integration");
     spec.refuseIf(!spec.has("aadProfile"), "disableLocalAccounts", "needs aadProfile");
     String identity = "identity.userAssignedIdentityResourceID";
     if (spec.is("identity.type", "UserAssigned")) {
-      spec.require(identity, "name the identity, or use the type SystemAssigned");
+      spec.require(identity, "specify the identity's resource ID, or use the type SystemAssigned");
     } else {
       for (String field :
           List.of(identity, "kubeletUserAssignedIdentity", "securityProfile.azureKeyVaultKms")) {
@@ -168,7 +170,7 @@ final class ControlPlaneRules extends DeprecatedRules {
   private static void checkVault(SpecCheck spec) {
     String vault = "securityProfile.azureKeyVaultKms.keyVault";
     if (spec.is(vault + "NetworkAccess", "Private")) {
-      spec.require(vault + "ResourceID", "name the private vault");
+      spec.require(vault + "ResourceID", "must be set when keyVaultNetworkAccess is Private");
     } else {
       spec.refuseIf(true, vault + "ResourceID", "needs keyVaultNetworkAccess: Private");
     }

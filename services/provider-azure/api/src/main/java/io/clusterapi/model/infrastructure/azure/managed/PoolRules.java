@@ -106,8 +106,8 @@ final class PoolRules extends DeprecatedRules {
       spec.problems().required(spec.pathOf("scaleSetPriority"), "set Spot, or remove spotMaxPrice");
     }
     if (spec.has("scaling")) {
-      spec.require("scaling.minSize", "the autoscaler needs both limits");
-      spec.require("scaling.maxSize", "the autoscaler needs both limits");
+      spec.require("scaling.minSize", "the autoscaler needs both minSize and maxSize");
+      spec.require("scaling.maxSize", "the autoscaler needs both minSize and maxSize");
       spec.refuseIf(
           spec.has("scaling.maxSize")
               && spec.at("scaling.minSize").asInt() > spec.at("scaling.maxSize").asInt(),
@@ -142,7 +142,7 @@ final class PoolRules extends DeprecatedRules {
     spec.refuseIf(
         !isPortRange(spec.text(ports)),
         ports,
-        "must be a port from 1024 to 60999, a space, and a later port from 32768 to 65000");
+        "must be a port from 1024 to 60999, a space, and a higher port from 32768 to 65000");
   }
 
   private static boolean isPortRange(String text) {
