@@ -204,7 +204,7 @@ class CloneOptionsTest extends OnSimulator<VSphereFixture> {
   void anAmbiguousNameIsRefusedWithAllPaths() {
     untilSaid(
         asked(spec -> spec.folder = "blue"),
-        "spec.folder: blue fits 2 folders: /dc-1/vm/other/blue, /dc-1/vm/teams/blue");
+        "spec.folder: blue matches 2 folders: /dc-1/vm/other/blue, /dc-1/vm/teams/blue");
     untilSaid(
         asked(spec -> spec.resourcePool = "*/Resources"),
         "spec.resourcePool",

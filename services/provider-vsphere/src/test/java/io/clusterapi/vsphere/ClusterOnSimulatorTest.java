@@ -90,7 +90,7 @@ class ClusterOnSimulatorTest extends OnSimulator<VSphereFixture> {
     fixture.identities(false);
     run.snapshot().delete(run.object(VSphereClusterIdentity.class, "everybody"));
     run.deprovision("w-0");
-    untilSaid(run, "VirtualMachineProvisioned", "wanted VSphereClusterIdentity everybody");
+    untilSaid(run, "VirtualMachineProvisioned", "VSphereClusterIdentity everybody does not exist");
     assertThat(count("virtual-machine")).isEqualTo(1);
 
     fixture.identities(true);

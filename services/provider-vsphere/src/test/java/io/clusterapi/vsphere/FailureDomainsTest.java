@@ -290,8 +290,8 @@ class FailureDomainsTest extends OnSimulator<VSphereFixture> {
     placed(run, "w-0", "leased");
     run.provision("w-1", false, "zone-a");
     run.provision("w-2", false, "");
-    untilSaid(run, "In failure domain zone-a", "no way to an address");
-    untilSaid(run, "Provisioned: spec.network.devices[0] has no way to an address");
+    untilSaid(run, "In failure domain zone-a", "no source of IP addresses");
+    untilSaid(run, "Provisioned: spec.network.devices[0] has no source of IP addresses");
     assertThat(live()).hasSize(1);
   }
 

@@ -74,17 +74,17 @@ class StoragePolicyTest extends OnSimulator<VSphereFixture> {
 
   @Test
   void aDatastoreInMaintenanceIsSkipped() {
-    untilSaid(asked("archive", null), "all that do are in maintenance");
+    untilSaid(asked("archive", null), "all compatible ones are in maintenance");
     assertThat(live()).isEmpty();
   }
 
   @Test
   void aNonCompliantOrMissingObjectIsNamed() {
-    untilSaid(asked("gold", "datastore-1"), "datastore-1 does not fit storage policy gold");
-    untilSaid(asked("platinum", null), "no datastore of the compute cluster fits platinum");
+    untilSaid(asked("gold", "datastore-1"), "datastore-1 is not compatible with storage policy gold");
+    untilSaid(asked("platinum", null), "no datastore of the compute cluster is compatible with platinum");
     untilSaid(
         asked("bronze", null),
-        "wanted storage policy bronze",
+        "storage policy bronze does not exist",
         "[kubernetes, gold, platinum, archive]");
     assertThat(live()).isEmpty();
   }

@@ -57,7 +57,9 @@ public final class VSphereInheritance implements Inheritance {
             .orElseThrow(
                 () ->
                     Inheritance.refusal(
-                        "spec.providerID is %s, but vCenter shows no virtual machine with this BIOS UUID. Check the target's credentials, or delete the Machine"
+                        ("spec.providerID is %s, but vCenter shows no virtual machine with this"
+                                + " BIOS UUID. Check the credentials in the target management"
+                                + " plane, or delete the Machine")
                             .formatted(upstreamObject.providerId())));
     return List.of(
         Named.of(

@@ -143,7 +143,7 @@ final class AddressClaims {
     Note because =
         Note.of(
             IpamReason.AddressReleased,
-            "VSphereMachine %s has no virtual machine left",
+            "VSphereMachine %s no longer has a virtual machine",
             machine.getMetadata().getName());
     for (IPAddressClaim claim : snapshot.shared(IPAddressClaim.class)) {
       if (isOwn(claim)) {
@@ -201,7 +201,8 @@ final class AddressClaims {
   private String obstacle(Wanted wanted) {
     Optional<IPAddressClaim> claim = find(wanted.name());
     if (claim.isPresent() && !isOwn(claim.get())) {
-      return "IPAddressClaim %s belongs to something else: delete it".formatted(wanted.name());
+      return
+          "IPAddressClaim %s exists but does not belong to this VSphereMachine: delete it".formatted(wanted.name());
     }
     if (claim.filter(Marks::deleting).isPresent()) {
       return "IPAddressClaim %s was deleted before it got an address: replace the Machine"
@@ -213,7 +214,7 @@ final class AddressClaims {
         .map(ready -> ready.getMessage())
         .filter(message -> !message.isEmpty())
         .orElse(
-            "waiting for %s %s to serve IPAddressClaim %s"
+            "waiting for %s %s to allocate an address for IPAddressClaim %s"
                 .formatted(wanted.pool().kind, wanted.pool().name, wanted.name()));
   }
 

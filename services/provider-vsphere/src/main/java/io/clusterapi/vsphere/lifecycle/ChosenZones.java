@@ -112,7 +112,7 @@ final class ChosenZones {
           new Finding(
               Finding.State.NOT_READY,
               UNKNOWN_DOMAIN,
-              "spec.failureDomain: wanted VSphereFailureDomain %s, found none: create it"
+              "spec.failureDomain: VSphereFailureDomain %s does not exist: create it"
                   .formatted(zone.getSpec().failureDomain)));
     }
     return Optional.empty();
@@ -158,7 +158,8 @@ final class ChosenZones {
           type,
           false,
           "NotReady",
-          "spec.failureDomainSelector: no VSphereDeploymentZone of server %s has such labels: create"
+          ("spec.failureDomainSelector: no VSphereDeploymentZone of server %s matches the selector:"
+                  + " create")
                   .formatted(cluster.getSpec().server)
               + " one, or leave the selector out");
       return;

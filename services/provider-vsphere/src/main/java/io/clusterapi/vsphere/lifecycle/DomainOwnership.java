@@ -66,7 +66,7 @@ public final class DomainOwnership implements ClusterPlanner {
               domain,
               Note.of(
                   SharedReason.LastZoneGone,
-                  "VSphereDeploymentZone %s was the last that put machines here",
+                  "VSphereDeploymentZone %s was the last zone that used this failure domain",
                   before.get(before.size() - 1).getName())));
     }
     VSphereFailureDomain next = Mapper.copy(domain, VSphereFailureDomain.class);
@@ -74,7 +74,8 @@ public final class DomainOwnership implements ClusterPlanner {
     return Optional.of(
         new Effect.Update(
             next,
-            Note.of(SharedReason.DomainOwned, "It is owned by the zones that put machines here")));
+            Note.of(SharedReason.DomainOwned,
+                "The failure domain is owned by the VSphereDeploymentZones that use it")));
   }
 
   private static boolean wants(

@@ -58,15 +58,16 @@ final class Identities {
         snapshot.clusterScoped(VSphereClusterIdentity.class, reference.name);
     if (identity.isEmpty()) {
       return refuse(
-          "spec.identityRef: wanted VSphereClusterIdentity %s, found none: create it"
+          "spec.identityRef: VSphereClusterIdentity %s does not exist: create it"
               .formatted(reference.name));
     }
     var allowed = identity.get().getSpec().allowedNamespaces;
     if (allowed == null || !NamespacePermission.permits(null, allowed.selector, snapshot)) {
       return refuse(
-          "VSphereClusterIdentity %s does not allow the namespace %s: have spec.allowedNamespaces"
+          ("VSphereClusterIdentity %s does not allow the namespace %s: ask its owner to change"
+                  + " spec.allowedNamespaces")
                   .formatted(reference.name, snapshot.namespace())
-              + ".selector select it");
+              + ".selector to match that namespace");
     }
     return Optional.empty();
   }

@@ -51,7 +51,8 @@ final class Unsupported {
           && !PoolAddresses.areUsedBy(device)
           && !Boolean.TRUE.equals(device.skipIPAllocation)) {
         return Optional.of(
-            "spec.network.devices[%d] has no way to an address: set dhcp4, dhcp6, addressesFromPools or"
+            ("spec.network.devices[%d] has no source of IP addresses: set dhcp4, dhcp6,"
+                    + " addressesFromPools or")
                     .formatted(i)
                 + " skipIPAllocation in a new template, or ipAddrs on this VSphereMachine");
       }

@@ -102,7 +102,8 @@ public final class VSphereMachineController
     List<FailureDomain> domains = cluster.getStatus().failureDomains;
     if (domains == null || domains.stream().noneMatch(domain -> zone.equals(domain.name))) {
       return Optional.of(
-          "Failure domain %s does not belong to cluster %s: wanted a VSphereDeploymentZone of that name"
+          ("Failure domain %s does not belong to cluster %s: expected a VSphereDeploymentZone of"
+                  + " that name")
                   .formatted(zone, snapshot.cluster())
               + " that is ready and that spec.failureDomainSelector of the VSphereCluster selects");
     }
@@ -259,7 +260,8 @@ public final class VSphereMachineController
           VSphereConditions.PROVISIONED,
           false,
           "PoweringOn",
-          "Virtual machine %s was switched off, but not by this provider; the provider switches it on again"
+          ("Virtual machine %s was powered off, but not by this provider; the provider will power"
+                  + " it on again")
               .formatted(machine.attribute("name")));
     }
   }

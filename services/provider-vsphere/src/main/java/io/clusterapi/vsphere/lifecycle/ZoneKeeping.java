@@ -51,7 +51,7 @@ public final class ZoneKeeping implements ClusterPlanner {
                   next,
                   Note.of(
                       SharedReason.ZoneChecked,
-                      "Cluster %s reports what it found in the zone",
+                      "Cluster %s reports the result of validating the zone in vCenter",
                       Reporter.name(snapshot))));
         }
       }
@@ -125,7 +125,7 @@ public final class ZoneKeeping implements ClusterPlanner {
           VSphereConditions.DOMAIN_VALIDATED,
           false,
           VSphereConditions.DELETING,
-          "The zone will be deleted after its last machine; it still has machines of "
+          "The zone will be deleted once its last machine is gone; it still has machines of "
               + Marks.annotation(zone, USED_BY).orElse("no cluster"));
     } else if (finding.state() == ChosenZones.Finding.State.OPEN) {
       if (status.ready != null && status.ready) {

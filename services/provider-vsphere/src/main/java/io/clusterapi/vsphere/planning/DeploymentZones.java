@@ -112,7 +112,8 @@ public final class DeploymentZones {
     try {
       return Mapper.json().readValue(parameters, type);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the stored parameters of a part are unreadable", e);
+      throw new IllegalStateException(
+          "the stored parameters of a cloud resource cannot be parsed", e);
     }
   }
 

@@ -213,14 +213,15 @@ public final class VSphereCheck implements CheckRules {
         new Question(
             Subjects.RIGHTS,
             addon.field(),
-            "Add them to the user's existing role, because a second role on that object replaces the first. See: clusterctl generate policy -f FILE --addons");
+            "Add the missing privileges to the user's existing role, because a second role on that"
+                + " object replaces the first. See: clusterctl generate policy -f FILE --addons");
     String object = query.object().describe();
     Function<List<String>, Finding> judge =
         lacking ->
             lacking.isEmpty()
                 ? question.passed("The CSI driver has the privileges on " + object)
                 : question.failed(
-                    "On %s, the user of the provider and the CSI driver lacks %s"
+                    "On %s, the vCenter user that the provider and the CSI driver share lacks %s"
                         .formatted(object, Complaints.list(lacking)));
     return new Probe<>(
         question,
@@ -274,7 +275,7 @@ public final class VSphereCheck implements CheckRules {
         new Question(
             Subjects.RIGHTS,
             field,
-            "On that object, give the user the role of: clusterctl generate policy -f FILE");
+            "On that object, give the user the role printed by: clusterctl generate policy -f FILE");
     Function<List<String>, Finding> judge =
         lacking ->
             lacking.isEmpty()

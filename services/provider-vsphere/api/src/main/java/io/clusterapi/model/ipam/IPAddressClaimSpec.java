@@ -10,7 +10,7 @@ public class IPAddressClaimSpec {
   @Size(min = 1, max = 63)
   public String clusterName;
 
-  @JsonPropertyDescription("The pool from which the address comes.")
+  @JsonPropertyDescription("The IP pool from which the address is allocated.")
   @Required
   public PoolReference poolRef;
 }

@@ -16,7 +16,7 @@ public class IPAddressClaimStatus {
   @ListMap("type")
   public List<Condition> conditions;
 
-  @JsonPropertyDescription("The IPAddress that the claim has got.")
+  @JsonPropertyDescription("The IPAddress allocated to the claim.")
   public NameReference addressRef;
 
   @JsonPropertyDescription(

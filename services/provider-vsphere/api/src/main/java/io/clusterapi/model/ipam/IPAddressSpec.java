@@ -8,11 +8,11 @@ import io.fabric8.generator.annotation.Size;
 
 /** An address and its origin. It cannot change. */
 public class IPAddressSpec {
-  @JsonPropertyDescription("The claim that has the address.")
+  @JsonPropertyDescription("The claim to which the address is allocated.")
   @Required
   public NameReference claimRef;
 
-  @JsonPropertyDescription("The pool from which the address comes.")
+  @JsonPropertyDescription("The IP pool from which the address is allocated.")
   @Required
   public PoolReference poolRef;
 

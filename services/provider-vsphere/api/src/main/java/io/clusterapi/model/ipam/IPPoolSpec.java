@@ -20,16 +20,16 @@ public class IPPoolSpec {
   @Max(128)
   public Integer prefix;
 
-  @JsonPropertyDescription("The network's gateway. No claim gets this address.")
+  @JsonPropertyDescription("The network's gateway. This address is never allocated.")
   @Size(max = 39)
   public String gateway;
 
-  @JsonPropertyDescription("Addresses and ranges that no claim gets.")
+  @JsonPropertyDescription("Addresses and ranges that are never allocated.")
   @Size(max = 1000)
   public List<@Size(max = 100) String> excludedAddresses;
 
   @JsonPropertyDescription(
-      "Whether claims may get the network's first address, and the broadcast address of IPv4.")
+      "Whether the network's first address and the IPv4 broadcast address may be allocated.")
   public Boolean allocateReservedIPAddresses;
 
   @JsonPropertyDescription("How long a released address stays unused.")

@@ -4,20 +4,21 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 
 /** Observed state of a pool. */
 public class IPPoolStatus {
-  @JsonPropertyDescription("Numbers of addresses. None is higher than 2^63 - 1.")
+  @JsonPropertyDescription("Address counts, each capped at 2^63 - 1.")
   public Counts ipAddresses;
 
   public static class Counts {
-    @JsonPropertyDescription("Addresses that claims can get.")
+    @JsonPropertyDescription("Total number of allocatable addresses.")
     public Long total;
 
-    @JsonPropertyDescription("Addresses that no claim has.")
+    @JsonPropertyDescription("Number of unallocated addresses.")
     public Long free;
 
-    @JsonPropertyDescription("Addresses that claims have.")
+    @JsonPropertyDescription("Number of allocated addresses.")
     public Long used;
 
-    @JsonPropertyDescription("Used addresses that the pool no longer contains.")
+    @JsonPropertyDescription(
+        "Number of allocated addresses that are no longer in the pool's ranges.")
     public Long outOfRange;
   }
 }

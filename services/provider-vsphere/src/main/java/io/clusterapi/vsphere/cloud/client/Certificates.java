@@ -70,19 +70,19 @@ final class Certificates {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type)
         throws CertificateException {
-      throw new CertificateException("no client is expected");
+      throw new CertificateException("client certificates are not accepted");
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket)
         throws CertificateException {
-      throw new CertificateException("no client is expected");
+      throw new CertificateException("client certificates are not accepted");
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine)
         throws CertificateException {
-      throw new CertificateException("no client is expected");
+      throw new CertificateException("client certificates are not accepted");
     }
 
     @Override

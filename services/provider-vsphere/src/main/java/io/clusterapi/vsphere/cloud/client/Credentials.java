@@ -58,8 +58,8 @@ public interface Credentials {
     if (settings.username().isEmpty() || settings.password().isEmpty()) {
       throw VSphereFailures.exception(
           Category.UNAUTHORIZED,
-          "The VSphereCluster names no spec.identityRef and the provider has no"
-              + " account of its own: set either, or capi.vsphere.username and"
+          "The VSphereCluster has no spec.identityRef, and the provider has no default"
+              + " credentials: set spec.identityRef, or capi.vsphere.username and"
               + " capi.vsphere.password");
     }
     checkServer(
@@ -97,8 +97,9 @@ public interface Credentials {
     if (settings.endpoint().isEmpty() && !new AllowedServers(servers).allow(account)) {
       throw VSphereFailures.exception(
           Category.UNAUTHORIZED,
-          ("spec.server is %s, and %s is not meant for that server. Ask an administrator to add it"
-                  + " to %s, or name a Secret with your own account in spec.identityRef")
+          ("spec.server is %s, and %s may not be used with that server. Ask an administrator to"
+                   + " add the server to %s, or reference a Secret with your own credentials in"
+                   + " spec.identityRef")
               .formatted(account.server(), whose, list));
     }
   }
@@ -113,7 +114,7 @@ public interface Credentials {
   private static OperationFailure missing(String identity) {
     return OperationFailure.throttled(
             "CredentialsNotFound",
-            "Wanted VSphereClusterIdentity %s, found none: create it".formatted(identity),
+            "VSphereClusterIdentity %s does not exist: create it".formatted(identity),
             Duration.ofSeconds(10))
         .untilChangeOf(CredentialChanges.identity(identity));
   }

@@ -117,7 +117,8 @@ final class VCenter {
                 body.child("returnval")
                     .flatMap(content -> content.child("about"))
                     .orElseThrow(
-                        () -> new IllegalArgumentException("the answer says nothing of vCenter")));
+                        () -> new IllegalArgumentException(
+                            "the response contains no information about vCenter")));
   }
 
   /**
@@ -152,7 +153,7 @@ final class VCenter {
           ? com.fasterxml.jackson.databind.node.MissingNode.getInstance()
           : JSON.readTree(body);
     } catch (JsonProcessingException e) {
-      throw new VimFault("", 200, "vCenter's tagging API answered with something that is not JSON");
+      throw new VimFault("", 200, "vCenter's tagging API returned a response that is not JSON");
     }
   }
 
@@ -211,7 +212,7 @@ final class VCenter {
                 throw new VimFault(
                     answer.code() == 401 ? "InvalidLogin" : "",
                     answer.code(),
-                    "vCenter's tagging API refused the login");
+                    "vCenter's tagging API rejected the login");
               }
               return key;
             });
@@ -254,7 +255,7 @@ final class VCenter {
       body = XmlNode.ofBody(answer.body().toString());
     } catch (IllegalArgumentException e) {
       throw new VimFault(
-          "", answer.code(), "vCenter answered " + answer.code() + " without a message of its API");
+          "", answer.code(), "vCenter answered " + answer.code() + " without a valid SOAP message");
     }
     if (!body.name().equals("Fault")) {
       return body;

@@ -71,8 +71,8 @@ public final class VSphereFailures {
       return exception(
           Category.UNAUTHORIZED,
           action
-              + ": vCenter's certificate is not trusted: set spec.thumbprint to its fingerprint, or"
-              + " have its authority trusted by the provider");
+              + ": vCenter's certificate is not trusted: set spec.thumbprint to its fingerprint,"
+                + " or add its CA to the provider's trust store");
     }
     if (failure instanceof ConnectException) {
       return exception(

@@ -46,9 +46,9 @@ public record XmlNode(
         }
       }
     } catch (XMLStreamException | NoSuchElementException e) {
-      throw new IllegalArgumentException("the answer is not a SOAP message", e);
+      throw new IllegalArgumentException("the response is not a SOAP message", e);
     }
-    throw new IllegalArgumentException("the answer has no SOAP body");
+    throw new IllegalArgumentException("the response has no SOAP body");
   }
 
   private static XmlNode read(XMLStreamReader reader) throws XMLStreamException {

@@ -107,7 +107,7 @@ public final class Finder {
   static String problem(InventoryKind kind, String datacenter, String name, List<Found> found) {
     return found.isEmpty()
         ? "vCenter has no %s %s below %s/".formatted(kind.label(), name, kind.root(datacenter))
-        : "%s fits %d %ss: %s%s"
+        : "%s matches %d %ss: %s%s"
             .formatted(
                 name,
                 found.size(),

@@ -163,7 +163,8 @@ public final class Inventory {
                 () ->
                     VSphereFailures.exception(
                         Category.INVALID,
-                        "spec.snapshot: wanted %s, template %s has %s: name an existing snapshot, or none, in a new template"
+                        ("spec.snapshot: snapshot %s does not exist, template %s has %s: name an"
+                                + " existing snapshot, or none, in a new template")
                             .formatted(
                                 source.snapshot(),
                                 source.template(),
@@ -348,7 +349,7 @@ public final class Inventory {
                 Finder.problem(kind, center, name, found),
                 found.isEmpty()
                     ? "correct the name in a new template, or create it"
-                    : "write the path of one of them in a new template"));
+                    : "use the full path of one of them in a new template"));
   }
 
   private static boolean isSet(String text) {

@@ -163,7 +163,7 @@ final class ZoneCheck {
                   Finder.problem(kind, center, name, found),
                   found.isEmpty()
                       ? "create it, or correct the name"
-                      : "write the path of one of them",
+                      : "use the full path of one of them",
                   // A failure domain cannot be edited.
                   field.startsWith(domain("")) ? " in a new VSphereFailureDomain" : "");
             });
@@ -181,8 +181,9 @@ final class ZoneCheck {
                     ? Optional.empty()
                     : problem(
                         "ResourcePoolNotFound",
-                        "%s: %s is no resource pool of compute cluster %s of VSphereFailureDomain"
-                            + " %s: name one that is",
+                        "%s: %s is not a resource pool of compute cluster %s of"
+                            + " VSphereFailureDomain %s: choose a resource pool of that compute"
+                            + " cluster",
                         constraint("resourcePool"),
                         zone.resourcePool(),
                         zone.computeCluster(),
@@ -203,8 +204,9 @@ final class ZoneCheck {
               if (hosts.isEmpty() || enabled.isEmpty()) {
                 return problem(
                     "HostsMisconfigured",
-                    "%s: compute cluster %s has no rule that binds group %s of virtual machines to"
-                        + " group %s of hosts, or that group is empty: make the groups and the rule in vCenter, and add the hosts",
+                    "%s: compute cluster %s has no affinity rule that binds VM group %s to host"
+                        + " group %s, or the host group is empty: create the groups and the rule"
+                        + " in vCenter, and add the hosts",
                     domain("topology.hosts"),
                     zone.computeCluster(),
                     zone.hosts().vmGroup(),
@@ -214,7 +216,7 @@ final class ZoneCheck {
                   ? Optional.empty()
                   : problem(
                       "HostsAffinityMisconfigured",
-                      "%s: the rule that binds %s to %s is disabled: enable it in vCenter",
+                      "%s: the affinity rule that binds %s to %s is disabled: enable it in vCenter",
                       domain("topology.hosts"),
                       zone.hosts().vmGroup(),
                       zone.hosts().hostGroup());
@@ -231,7 +233,8 @@ final class ZoneCheck {
     if (objects.isEmpty()) {
       return item(
           problem(
-              reason, "%s.type is %s, and spec.topology names none", domain(field), tag.type()));
+              reason,
+                  "%s.type is %s, but spec.topology specifies no object of that type", domain(field), tag.type()));
     }
     return new AttachedTags(calls, account)
         .without(tag, objects)

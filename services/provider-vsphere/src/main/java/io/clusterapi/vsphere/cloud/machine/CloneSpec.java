@@ -98,7 +98,9 @@ public final class CloneSpec {
     } else if (mode.equals("ftEncryptionRequired")) {
       throw VSphereFailures.exception(
           Category.INVALID,
-          "spec.ftEncryptionMode: vCenter %s cannot encrypt fault tolerance, 7.0.2 and newer can: leave the field out in a new template, or upgrade vCenter"
+          ("spec.ftEncryptionMode: vCenter %s does not support Fault Tolerance encryption, which"
+                  + " requires 7.0.2 or later: leave the field out in a new template, or upgrade"
+                  + " vCenter")
               .formatted(newest.text()));
     }
   }
@@ -118,7 +120,8 @@ public final class CloneSpec {
     if (disks.isEmpty()) {
       throw VSphereFailures.exception(
           Category.INVALID,
-          "spec.template: this virtual machine has no disk: name a node image in a new template");
+          "spec.template: the source virtual machine has no disk: choose a node image in a new"
+              + " template");
     }
     for (int i = 0; i < disks.size() && !linked; i++) {
       Integer wanted = size(hardware, i);

@@ -102,9 +102,9 @@ public final class MachineDriver implements PartDriver {
   private static OperationFailure mayTurnUp(String uuid, int clones) {
     return OperationFailure.throttled(
         "WaitingForClone",
-        ("vCenter has no virtual machine with instanceUuid %s yet, but %d clones "
-                + "that began before its deletion are still running: the provider looks "
-                + "for it until they end")
+        ("vCenter has no virtual machine with instanceUuid %s yet, but %d clones that began before"
+                 + " its deletion are still running: the provider keeps looking for it until they"
+                 + " finish")
             .formatted(uuid, clones),
         LOOK_AGAIN);
   }

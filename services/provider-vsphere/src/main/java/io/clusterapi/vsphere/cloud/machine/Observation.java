@@ -132,7 +132,7 @@ final class Observation {
         ? Sighting.drift(
             part.id(),
             seen.attributes(),
-            "Virtual machine %s is switched off; the provider switches it on again"
+            "Virtual machine %s is powered off; the provider will power it on again"
                 .formatted(seen.attributes().get("name")))
         : steady(part, seen);
   }

@@ -66,8 +66,9 @@ final class PowerOff {
   private static OperationFailure waiting(Params.PowerOff wanted, Duration waited) {
     String end =
         wanted.mode().equals("trySoft")
-            ? "its power is cut after %d s".formatted(wanted.softTimeoutSeconds())
-            : "powerOffMode soft waits without end: set trySoft or hard on this VSphereMachine to cut the power";
+            ? "it will be powered off forcibly after %d s".formatted(wanted.softTimeoutSeconds())
+            : "powerOffMode soft waits indefinitely: set trySoft or hard on this VSphereMachine to"
+                  + " force a power-off";
     return OperationFailure.throttled(
         "GuestSoftPowerOff",
         "The guest was asked to shut down %d s ago; %s".formatted(waited.toSeconds(), end),
@@ -105,8 +106,9 @@ final class PowerOff {
                         .failure(
                             OperationFailure.throttled(
                                 "GuestSoftPowerOff",
-                                "The guest tools do not run, so the guest cannot be asked to shut"
-                                    + " down: set powerOffMode to trySoft or hard on this VSphereMachine",
+                                "VMware Tools is not running, so the guest cannot be asked to shut"
+                                    + " down: set powerOffMode to trySoft or hard on this"
+                                    + " VSphereMachine",
                                 LATER)));
   }
 

@@ -81,9 +81,10 @@ public final class StoragePolicies {
   private static RuntimeException missing(String name, List<XmlNode> all) {
     return VSphereFailures.exception(
         Category.NOT_YET,
-        "spec.storagePolicyName: wanted storage policy %s, vCenter has %s: name one of them in a new"
+        ("spec.storagePolicyName: storage policy %s does not exist, vCenter has %s: name one of"
+                + " them in a new")
                 .formatted(name, all.stream().map(profile -> profile.at("name")).toList())
-            + " template, or make it");
+            + " template, or create it");
   }
 
   /**
@@ -160,12 +161,12 @@ public final class StoragePolicies {
       throw VSphereFailures.exception(
           named ? Category.INVALID : Category.NOT_YET,
           named
-              ? ("spec.datastore: %s does not fit storage policy %s: name one that does, or none,"
-                      + " in a new template")
+              ? ("spec.datastore: %s is not compatible with storage policy %s: choose a compatible"
+                         + " datastore, or none, in a new template")
                   .formatted(machine.placement().datastore(), policy)
-              : ("spec.storagePolicyName: no datastore of the compute cluster fits %s, or all that"
-                      + " do are in maintenance: name another policy in a new template, or add a"
-                      + " datastore")
+              : ("spec.storagePolicyName: no datastore of the compute cluster is compatible with"
+                         + " %s, or all compatible ones are in maintenance mode: choose another"
+                         + " policy in a new template, or add a datastore")
                   .formatted(policy));
     }
     return fitting.get(Math.floorMod(machine.instanceUuid().hashCode(), fitting.size()));

@@ -148,17 +148,18 @@ public final class VirtualMachine {
   /** Explains why the machine is not ready yet; empty when it is. */
   String waitingFor(List<Params.Device> devices) {
     if (!poweredOn()) {
-      return "it is switched off";
+      return "it is powered off";
     }
     if (!toolsRunning()) {
-      return "it is switched on; its guest tools have not reported yet";
+      return "it is powered on; VMware Tools has not reported yet";
     }
     List<String> macs = macs();
     for (int i = 0; i < devices.size(); i++) {
       Params.Device device = devices.get(i);
       String mac = i < macs.size() ? macs.get(i) : "";
       if (!device.noAddressExpected() && addresses(mac).isEmpty()) {
-        return "it is switched on and its guest tools run; device %d on %s (%s) has no address yet"
+        return
+            "it is powered on and VMware Tools is running; device %d on %s (%s) has no address yet"
             .formatted(i, device.network(), mac);
       }
     }

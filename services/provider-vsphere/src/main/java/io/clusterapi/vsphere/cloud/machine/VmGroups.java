@@ -51,7 +51,7 @@ final class VmGroups {
             () ->
                 VSphereFailures.exception(
                     Category.NOT_YET,
-                    "The compute cluster has no group %s of virtual machines: make it in vCenter"
+                    "The compute cluster has no VM group %s: create it in vCenter"
                         .formatted(group)));
   }
 

@@ -68,7 +68,8 @@ public final class ClaimController implements Controller<IPAddressClaim> {
     Optional<IPAddress> own = namesake.filter(address -> holds(claim, address));
     if (Marks.deleting(claim)) {
       if (claim.getMetadata().getFinalizers().equals(List.of(FINALIZER))) {
-        Note because = Note.of(IpamReason.AddressReleased, "IPAddressClaim %s is deleted", name);
+        Note because = Note.of(IpamReason.AddressReleased,
+            "IPAddressClaim %s is being deleted", name);
         own.ifPresent(address -> plan.effect(new Effect.Delete(address, because)));
         claim.removeFinalizer(FINALIZER);
       }
@@ -130,7 +131,8 @@ public final class ClaimController implements Controller<IPAddressClaim> {
       reportWaiting(
           claim,
           "AllocationFailed",
-          "Its host has %s, which another IPAddress holds: wait until that is gone, or replace the Machine"
+          ("The claim's virtual machine uses %s, which another IPAddress holds: wait until that"
+                  + " IPAddress is deleted, or replace the Machine")
               .formatted(own.get(0)),
           snapshot);
       return;
@@ -144,7 +146,7 @@ public final class ClaimController implements Controller<IPAddressClaim> {
       return;
     }
     Note because =
-        Note.of(IpamReason.AddressAllocated, "%s gives the address %s", name, free.get());
+        Note.of(IpamReason.AddressAllocated, "%s allocated the address %s", name, free.get());
     plan.effect(new Effect.Create(address(claim, free.get(), spec), because)).because(because);
     reportReady(claim, snapshot);
   }
@@ -176,7 +178,7 @@ public final class ClaimController implements Controller<IPAddressClaim> {
 
   private static Optional<String> closure(HasMetadata pool) {
     if (Marks.deleting(pool)) {
-      return Optional.of("is being deleted: name another pool in a new template or claim");
+      return Optional.of("is being deleted: specify another pool in a new template or claim");
     }
     return Marks.paused(pool, Optional.empty())
         ? Optional.of("is paused: remove its annotation " + Marks.PAUSED)

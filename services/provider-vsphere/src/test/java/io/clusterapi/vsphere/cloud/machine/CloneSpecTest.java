@@ -88,7 +88,7 @@ class CloneSpecTest {
   @Test
   void requiredButUnsupportedEncryptionIsRefused() {
     assertThatThrownBy(() -> spec("ftEncryptionRequired", OLD))
-        .hasMessageContaining("spec.ftEncryptionMode: vCenter 7.0.1.1 cannot");
+        .hasMessageContaining("spec.ftEncryptionMode: vCenter 7.0.1.1 does not support");
   }
 
   @Test

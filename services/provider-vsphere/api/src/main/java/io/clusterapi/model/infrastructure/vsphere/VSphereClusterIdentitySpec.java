@@ -12,12 +12,12 @@ public class VSphereClusterIdentitySpec {
   @Size(min = 1, max = 253)
   public String secretName;
 
-  @JsonPropertyDescription("Namespaces whose clusters may use the identity; absent for none.")
+  @JsonPropertyDescription("Namespaces whose clusters may use the identity; none when absent.")
   public AllowedNamespaces allowedNamespaces;
 
   /** Namespaces by label. */
   public static class AllowedNamespaces {
-    @JsonPropertyDescription("Labels of the namespaces; empty for all.")
+    @JsonPropertyDescription("Selects namespaces by label; all when empty.")
     public LabelSelector selector;
   }
 }

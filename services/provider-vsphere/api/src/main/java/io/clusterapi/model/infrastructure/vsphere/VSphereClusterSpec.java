@@ -15,24 +15,25 @@ public class VSphereClusterSpec {
   public String server;
 
   @JsonPropertyDescription(
-      "SHA-1 or SHA-256 fingerprint of the vCenter's certificate; when empty, a trusted authority"
-          + " must have signed it.")
+      "SHA-1 or SHA-256 fingerprint of the vCenter's certificate; when empty, a trusted CA must"
+          + " have signed it.")
   @Size(max = 1024)
   public String thumbprint;
 
-  @JsonPropertyDescription("Address of the API server. Required, since the provider creates none.")
+  @JsonPropertyDescription(
+      "Address of the API server. Required, because the provider does not create a load balancer.")
   public APIEndpoint controlPlaneEndpoint;
 
   @JsonPropertyDescription(
-      "Identity with which vCenter is called; the provider's own account when absent.")
+      "Identity used to authenticate to vCenter; the provider's default credentials when absent.")
   public VSphereIdentityReference identityRef;
 
   @JsonPropertyDescription(
-      "Cluster modules that keep machines on different hosts; set by the provider.")
+      "Cluster modules that keep machines on different ESXi hosts; set by the provider.")
   @Size(max = 512)
   public List<ClusterModule> clusterModules;
 
-  @JsonPropertyDescription("Whether to create no cluster modules.")
+  @JsonPropertyDescription("Whether to disable the creation of cluster modules.")
   public Boolean disableClusterModule;
 
   @JsonPropertyDescription("Selects deployment zones by label; none when absent, all when empty.")

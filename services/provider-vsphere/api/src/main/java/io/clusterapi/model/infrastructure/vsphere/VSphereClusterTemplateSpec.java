@@ -7,12 +7,12 @@ import io.fabric8.generator.annotation.Required;
 
 /** Template of VSphereClusters. */
 public class VSphereClusterTemplateSpec {
-  @JsonPropertyDescription("The objects made from this template.")
+  @JsonPropertyDescription("The objects created from this template.")
   @Required
   public Template template;
 
   public static class Template {
-    @JsonPropertyDescription("Labels and annotations of the objects made from this template.")
+    @JsonPropertyDescription("Labels and annotations of the objects created from this template.")
     @MinProperties(0)
     public TemplateMetadata metadata;
 

@@ -17,7 +17,7 @@ public class VSphereDeploymentZoneSpec {
   @Size(min = 1, max = 253)
   public String failureDomain;
 
-  @JsonPropertyDescription("Whether control plane Machines may run there.")
+  @JsonPropertyDescription("Whether control plane Machines may run in this zone.")
   @Default("true")
   public Boolean controlPlane;
 

@@ -16,7 +16,7 @@ public class VSphereDeploymentZoneStatus {
   @ListMap("type")
   public List<Condition> conditions;
 
-  @JsonPropertyDescription("Whether all objects exist that the zone names.")
+  @JsonPropertyDescription("Whether all vCenter objects that the zone references exist.")
   public Boolean ready;
 
   @JsonPropertyDescription(

@@ -17,7 +17,7 @@ public class VSphereFailureDomainSpec {
   @Required
   public Domain zone;
 
-  @JsonPropertyDescription("Place of the failure domain in the inventory.")
+  @JsonPropertyDescription("Location of the failure domain in the vCenter inventory.")
   @Required
   public Topology topology;
 
@@ -50,19 +50,20 @@ public class VSphereFailureDomainSpec {
     @Size(min = 1, max = 2048)
     public String computeCluster;
 
-    @JsonPropertyDescription("Hosts to which the machines are bound.")
+    @JsonPropertyDescription("ESXi hosts on which the machines must run.")
     public Hosts hosts;
 
-    @JsonPropertyDescription("Networks of its machines.")
+    @JsonPropertyDescription("Networks of the machines in this failure domain.")
     @Size(max = 128)
     public List<@Size(min = 1, max = 2048) String> networks;
 
-    @JsonPropertyDescription("Networks of its machines with their settings.")
+    @JsonPropertyDescription(
+        "Networks of the machines in this failure domain, with their settings.")
     @Size(max = 128)
     @ListMap("networkName")
     public List<NetworkConfiguration> networkConfigurations;
 
-    @JsonPropertyDescription("Datastore of its machines.")
+    @JsonPropertyDescription("Datastore of the machines in this failure domain.")
     @Size(min = 1, max = 2048)
     public String datastore;
   }
@@ -87,10 +88,12 @@ public class VSphereFailureDomainSpec {
     @Size(min = 1, max = 2048)
     public String networkName;
 
-    @JsonPropertyDescription("IPv4 address by DHCP; not together with IPv4 ipAddrs.")
+    @JsonPropertyDescription(
+        "Whether to use DHCP for IPv4. Cannot be combined with IPv4 addresses in ipAddrs.")
     public Boolean dhcp4;
 
-    @JsonPropertyDescription("IPv6 address by DHCP; not together with IPv6 ipAddrs.")
+    @JsonPropertyDescription(
+        "Whether to use DHCP for IPv6. Cannot be combined with IPv6 addresses in ipAddrs.")
     public Boolean dhcp6;
 
     @JsonPropertyDescription("DNS servers.")
@@ -107,7 +110,7 @@ public class VSphereFailureDomainSpec {
     @JsonPropertyDescription("Which settings the guest takes from DHCP for IPv6.")
     public VSphereNetworkSpec.DHCPOverrides dhcp6Overrides;
 
-    @JsonPropertyDescription("Pools from which the addresses come.")
+    @JsonPropertyDescription("IP pools from which addresses are allocated.")
     @Size(max = 128)
     public List<VSphereNetworkSpec.IPPoolReference> addressesFromPools;
   }

@@ -15,13 +15,15 @@ public class VSphereMachineSpec extends VirtualMachineCloneSpec {
   public String providerID;
 
   @JsonPropertyDescription(
-      "How the virtual machine is switched off: hard cuts the power, soft asks the guest and"
-          + " waits, trySoft asks the guest and cuts the power after a timeout.")
+      "How the virtual machine is powered off: hard powers it off immediately, soft requests a"
+          + " guest shutdown and waits, and trySoft requests a guest shutdown and powers it off"
+          + " after a timeout.")
   @Default("hard")
   @OneOf({"hard", "soft", "trySoft"})
   public String powerOffMode;
 
-  @JsonPropertyDescription("How long trySoft waits for the guest, in seconds. Default 300.")
+  @JsonPropertyDescription(
+      "How long trySoft waits for the guest to shut down, in seconds. Default 300.")
   @Min(1)
   public Integer guestSoftPowerOffTimeoutSeconds;
 
@@ -32,7 +34,7 @@ public class VSphereMachineSpec extends VirtualMachineCloneSpec {
   @MinProperties(1)
   public static class Naming {
     @JsonPropertyDescription(
-        "Template of the name, with the variable {{ .machine.name }}. The name is cut after 63"
+        "Template of the name, with the variable {{ .machine.name }}. The name is truncated to 63"
             + " characters.")
     @Size(min = 1, max = 1024)
     public String template;

@@ -17,14 +17,14 @@ public class VSphereMachineStatus {
   @ListMap("type")
   public List<Condition> conditions;
 
-  @JsonPropertyDescription("Steps of the first provisioning; once true, they stay true.")
+  @JsonPropertyDescription("Progress of the initial provisioning. Once true, a field stays true.")
   public Initialization initialization;
 
   @JsonPropertyDescription("Addresses of the virtual machine.")
   @Size(max = 128)
   public List<MachineAddress> addresses;
 
-  @JsonPropertyDescription("State of its network devices.")
+  @JsonPropertyDescription("State of the virtual machine's network devices.")
   @Size(max = 128)
   public List<VSphereNetworkStatus> network;
 

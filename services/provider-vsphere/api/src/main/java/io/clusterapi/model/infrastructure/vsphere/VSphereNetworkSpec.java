@@ -29,10 +29,12 @@ public class VSphereNetworkSpec {
     @Size(min = 1, max = 1024)
     public String deviceName;
 
-    @JsonPropertyDescription("IPv4 address by DHCP; not together with IPv4 ipAddrs.")
+    @JsonPropertyDescription(
+        "Whether to use DHCP for IPv4. Cannot be combined with IPv4 addresses in ipAddrs.")
     public Boolean dhcp4;
 
-    @JsonPropertyDescription("IPv6 address by DHCP; not together with IPv6 ipAddrs.")
+    @JsonPropertyDescription(
+        "Whether to use DHCP for IPv6. Cannot be combined with IPv6 addresses in ipAddrs.")
     public Boolean dhcp6;
 
     @JsonPropertyDescription("IPv4 gateway.")
@@ -66,7 +68,7 @@ public class VSphereNetworkSpec {
     @Size(max = 128)
     public List<@Size(min = 1, max = 1024) String> searchDomains;
 
-    @JsonPropertyDescription("Pools from which the addresses come.")
+    @JsonPropertyDescription("IP pools from which addresses are allocated.")
     @Size(max = 128)
     public List<IPPoolReference> addressesFromPools;
 

@@ -18,7 +18,7 @@ public class VSphereVMStatus {
   @ListMap("type")
   public List<Condition> conditions;
 
-  @JsonPropertyDescription("Host of the virtual machine.")
+  @JsonPropertyDescription("ESXi host of the virtual machine.")
   @Size(min = 1, max = 1024)
   public String host;
 
@@ -37,7 +37,7 @@ public class VSphereVMStatus {
   @Size(min = 1, max = 1024)
   public String snapshot;
 
-  @JsonPropertyDescription("Earliest time at which a failed task is repeated.")
+  @JsonPropertyDescription("Earliest time at which a failed task is retried.")
   @Format("date-time")
   public String retryAfter;
 
@@ -45,11 +45,12 @@ public class VSphereVMStatus {
   @Size(min = 1, max = 2048)
   public String taskRef;
 
-  @JsonPropertyDescription("State of its network devices.")
+  @JsonPropertyDescription("State of the virtual machine's network devices.")
   @Size(max = 128)
   public List<VSphereNetworkStatus> network;
 
-  @JsonPropertyDescription("Cluster module that separates the machine from similar ones.")
+  @JsonPropertyDescription(
+      "Cluster module that keeps the machine on a different ESXi host from its peers.")
   @Size(max = 2048)
   public String moduleUUID;
 

@@ -19,8 +19,8 @@ public class VirtualMachineCloneSpec {
   public String template;
 
   @JsonPropertyDescription(
-      "linkedClone shares the disk of a snapshot, fullClone copies it. A template without snapshot"
-          + " is always copied. Default linkedClone.")
+      "linkedClone shares the disk of a snapshot, fullClone copies it. A template without a"
+          + " snapshot is always copied. Default linkedClone.")
   @OneOf({"fullClone", "linkedClone"})
   public String cloneMode;
 
@@ -34,16 +34,18 @@ public class VirtualMachineCloneSpec {
   public String server;
 
   @JsonPropertyDescription(
-      "SHA-1 or SHA-256 fingerprint of the vCenter's certificate; when empty, a trusted authority"
-          + " must have signed it.")
+      "SHA-1 or SHA-256 fingerprint of the vCenter's certificate; when empty, a trusted CA must"
+          + " have signed it.")
   @Size(max = 1024)
   public String thumbprint;
 
-  @JsonPropertyDescription("Name or inventory path of the datacenter; * stands for the only one.")
+  @JsonPropertyDescription(
+      "Name or inventory path of the datacenter; * selects the datacenter if there is only one.")
   @Size(min = 1, max = 2048)
   public String datacenter;
 
-  @JsonPropertyDescription("Name or inventory path of the folder; the datacenter's own when empty.")
+  @JsonPropertyDescription(
+      "Name or inventory path of the folder; the datacenter's root VM folder when empty.")
   @Size(max = 2048)
   public String folder;
 
@@ -56,7 +58,8 @@ public class VirtualMachineCloneSpec {
   @Size(max = 1024)
   public String storagePolicyName;
 
-  @JsonPropertyDescription("Name or inventory path of the resource pool; the only one when empty.")
+  @JsonPropertyDescription(
+      "Name or inventory path of the resource pool; can be empty if there is only one.")
   @Size(max = 2048)
   public String resourcePool;
 
@@ -84,7 +87,7 @@ public class VirtualMachineCloneSpec {
   @Min(1)
   public Integer diskGiB;
 
-  @JsonPropertyDescription("Sizes in GiB of the template's further disks.")
+  @JsonPropertyDescription("Sizes in GiB of the template's additional disks.")
   @Size(max = 128)
   public List<Integer> additionalDisksGiB;
 
@@ -113,14 +116,14 @@ public class VirtualMachineCloneSpec {
   @ListMap("name")
   public List<Disk> dataDisks;
 
-  @JsonPropertyDescription("Whether the virtual machine can run virtual machines itself.")
+  @JsonPropertyDescription("Whether nested virtualization is enabled.")
   public Boolean nestedHV;
 
-  @JsonPropertyDescription("Encryption of fault tolerance.")
+  @JsonPropertyDescription("Encryption mode for Fault Tolerance traffic.")
   @OneOf({"ftEncryptionDisabled", "ftEncryptionOpportunistic", "ftEncryptionRequired"})
   public String ftEncryptionMode;
 
-  @JsonPropertyDescription("Encryption of migration.")
+  @JsonPropertyDescription("Encryption mode for vMotion migration.")
   @OneOf({"disabled", "opportunistic", "required"})
   public String migrateEncryption;
 
@@ -141,7 +144,7 @@ public class VirtualMachineCloneSpec {
     @JsonPropertyDescription("Maximum amounts.")
     public Amounts limits;
 
-    @JsonPropertyDescription("Weights when the host is short of a resource.")
+    @JsonPropertyDescription("Shares: relative priority when the ESXi host is short of a resource.")
     public Shares shares;
   }
 

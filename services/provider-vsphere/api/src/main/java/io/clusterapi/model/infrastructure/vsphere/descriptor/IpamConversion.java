@@ -85,7 +85,8 @@ final class IpamConversion {
         || start.get().value().compareTo(end.get().value()) > 0) {
       throw spec.refuse(
           subnet.isPresent() ? "subnet" : "end",
-          "leaves no address: set an end that follows start, in the same family");
+          "results in an empty range: end must not be lower than start, and must be in the same IP"
+              + " family");
     }
     JsonNode addresses = spec.get("addresses");
     if (addresses != null && !addresses.isArray()) {
@@ -123,7 +124,7 @@ final class IpamConversion {
 
   private static void clusterFromLabel(Scope claim) {
     claim.refuseIfPresent(
-        "spec.clusterName", ", here it is the label " + Groups.CLUSTER_NAME_LABEL);
+        "spec.clusterName", "; instead, use the label " + Groups.CLUSTER_NAME_LABEL);
     JsonNode label = claim.node().at("/metadata/labels").path(Groups.CLUSTER_NAME_LABEL);
     if (!label.asText("").isEmpty()) {
       claim.set("spec.clusterName", label);

@@ -25,7 +25,7 @@ final class VSphereFieldRules {
     String hardware = spec.path("hardwareVersion").asText("");
     if (!hardware.isEmpty() && !HARDWARE.matcher(hardware).matches()) {
       problems.invalid(
-          path + ".hardwareVersion", hardware, "must be vmx- and a number from 1 to 99");
+          path + ".hardwareVersion", hardware, "must be vmx- followed by a number from 1 to 99");
     }
     softTimeout(spec, path, problems);
     devices(spec.path("network").path("devices"), path + ".network.devices", problems);
@@ -48,7 +48,8 @@ final class VSphereFieldRules {
     if (Trees.text(object, "spec.os").equals("Windows")
         && Trees.text(object, "spec.naming.template").isEmpty()
         && name.length() > WINDOWS_NAME) {
-      problems.invalid("metadata.name", name, "must be no more than 15 characters with os Windows");
+      problems.invalid("metadata.name", name,
+          "must be no more than 15 characters when os is Windows");
     }
   }
 
@@ -63,7 +64,7 @@ final class VSphereFieldRules {
           NameTemplate.parse(template, Set.of("machine.name"))
               .render(Map.of("machine.name", "machine"));
       Names.dnsSubdomain(name)
-          .ifPresent(why -> problems.invalid(path, template, "names made from it " + why));
+          .ifPresent(why -> problems.invalid(path, template, "names generated from it " + why));
     } catch (IllegalArgumentException e) {
       problems.invalid(path, template, e.getMessage());
     }
@@ -74,7 +75,8 @@ final class VSphereFieldRules {
     if (spec.has("guestSoftPowerOffTimeoutSeconds") && !trySoft) {
       problems.forbidden(
           path + ".guestSoftPowerOffTimeoutSeconds",
-          "can only be set when powerOffMode is trySoft; soft waits without end, hard not at all");
+          "can only be set when powerOffMode is trySoft; soft waits indefinitely, and hard does"
+              + " not wait");
     }
   }
 

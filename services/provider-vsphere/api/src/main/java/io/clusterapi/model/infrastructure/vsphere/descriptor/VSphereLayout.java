@@ -56,7 +56,8 @@ final class VSphereLayout implements UpstreamLayout {
     if (!name(claim).matches(Pattern.quote(name(machine)) + "-\\d+-\\d+")) {
       objects.refuse(
           claim,
-          "is not named after its %s %s, which would lose the address.\nReplace the Machine by one without spec.naming."
+          ("is not named after its %s %s, which would lose its IP address in the move.\nReplace the"
+                  + " Machine with one that does not set spec.naming.")
               .formatted(MACHINE, name(machine)));
     }
     setOwner(claim, machine).put("controller", true);
@@ -110,7 +111,8 @@ final class VSphereLayout implements UpstreamLayout {
                         .anyMatch(owner -> owner.path("uid").asText().equals(uid(host))))) {
       objects.refuse(
           host,
-          "has addresses from pools, and upstream would claim new ones for %s.\nReplace the Machine by one without spec.naming."
+          ("has addresses from IP pools, and after the move the upstream provider would claim new"
+                  + " ones for %s.\nReplace the Machine with one that does not set spec.naming.")
               .formatted(name(vm)));
     }
     return vm;

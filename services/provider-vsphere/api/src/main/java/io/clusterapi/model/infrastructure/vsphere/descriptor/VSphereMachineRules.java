@@ -52,7 +52,7 @@ final class VSphereMachineRules implements Rules {
                     object,
                     old,
                     "spec.network.devices",
-                    "the virtual machine is cloned; use a new template",
+                    "the virtual machine has already been cloned; use a new template",
                     problems));
   }
 
@@ -60,7 +60,8 @@ final class VSphereMachineRules implements Rules {
       ObjectNode old, ObjectNode object, List<String> mutable, Problems problems) {
     for (String path : ChangedPaths.between(old.path("spec"), object.path("spec"), "spec")) {
       if (!ChangedPaths.isIn(mutable, path)) {
-        problems.forbidden(path, "cannot be modified; a virtual machine is replaced, not changed");
+        problems.forbidden(path,
+            "cannot be modified; replace the Machine to change its virtual machine");
       }
     }
   }

@@ -18,14 +18,15 @@ final class VSphereMachineTemplateRules implements Rules {
     JsonNode spec = Trees.at(object, SPEC);
     if (spec.has("providerID")) {
       problems.forbidden(
-          SPEC + ".providerID", "cannot be set in a template: it belongs to one machine");
+          SPEC + ".providerID",
+              "cannot be set in a template: the value is specific to one machine");
     }
     JsonNode devices = spec.path("network").path("devices");
     for (int i = 0; i < devices.size(); i++) {
       if (!devices.get(i).path("ipAddrs").isEmpty()) {
         problems.forbidden(
             SPEC + ".network.devices[" + i + "].ipAddrs",
-            "cannot be set in a template: it belongs to one machine");
+            "cannot be set in a template: the value is specific to one machine");
       }
     }
     VSphereFieldRules.clone(spec, SPEC, problems);

@@ -17,8 +17,9 @@ public final class VSphereRefusals {
 
   /** Another controller may write this field later, so the API only warns. */
   public static final String NO_ENDPOINT =
-      "spec.controlPlaneEndpoint.host: wanted the address kube-vip or a load balancer serves"
-          + " the API at, found none: the provider creates none on vSphere, so set it";
+      "spec.controlPlaneEndpoint.host: expected the address at which kube-vip or a load balancer"
+          + " serves the API, found none: the provider does not create one on vSphere, so you"
+          + " must set it";
 
   private static final String UNSUPPORTED = "not supported: leave it out in a new template";
 
