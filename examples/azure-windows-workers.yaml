@@ -1,5 +1,5 @@
 # Windows workers for the Azure cluster demo: a MachineDeployment and a MachinePool. Either is enough.
-# They need Azure's cloud-node-manager, a network plug-in and kube-proxy for Windows: see docs/guide/azure.md.
+# They need Azure's cloud-node-manager, a CNI plugin and kube-proxy for Windows: see docs/guide/azure.md.
 # The version and the pool's location must be those of the cluster; these match azure.env.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: MachineDeployment

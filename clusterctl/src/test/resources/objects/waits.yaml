@@ -128,10 +128,10 @@ Machine/m:
 {cause: NodePending, says: "no Node has its ID", next: "kubectl describe machine m -n team", objects: {
   Machine/m: {status: {conditions: [{type: BootstrapConfigReady, status: "True"}, {type: InfrastructureReady, status: "True"}, {type: NodeHealthy, status: "Unknown", reason: InspectionFailed, message: "no Node has its ID"}]}}}}
 ---
-{cause: NodeNotReady, says: "network plug-in", next: "kubectl describe machine m -n team", objects: {
+{cause: NodeNotReady, says: "CNI plugin", next: "kubectl describe machine m -n team", objects: {
   Machine/m: {status: {nodeRef: {name: node}, conditions: [{type: BootstrapConfigReady, status: "True"}, {type: InfrastructureReady, status: "True"}, {type: NodeReady, status: "False", reason: NodeNotReady, message: "cni not initialized"}]}}}}
 ---
-{cause: NetworkPluginMissing, says: "No network plug-in runs", next: "kubectl --kubeconfig demo.kubeconfig apply -f network-plugin.yaml", objects: {
+{cause: NetworkPluginMissing, says: "No CNI plugin is running", next: "kubectl --kubeconfig demo.kubeconfig apply -f network-plugin.yaml", objects: {
   Machine/m: {status: {nodeRef: {name: node}, conditions: [{type: NodeReady, status: "False", reason: NodeNotReady, message: "* Node.Ready: reason:NetworkPluginNotReady", lastTransitionTime: "2020-01-01T00:00:00Z"}]}}}}
 ---
 {cause: BootstrapFailed, says: "kubeadm join", next: "kubectl delete machine m -n team", objects: {
@@ -161,7 +161,7 @@ Machine/m:
   Machine/m: {status: {conditions: [{type: HealthCheckSucceeded, status: "False", reason: UnhealthyNode, message: "DiskPressure for 5m"}]}},
   MachineHealthCheck/all: {status: {conditions: [{type: RemediationAllowed, status: "False", reason: TooManyUnhealthy, message: "3 of 4 are unhealthy"}]}}}}
 ---
-{cause: DeletionHook, says: "A hook holds", next: "kubectl annotate machine m -n team pre-drain.delete.hook.machine.cluster.x-k8s.io/db-", objects: {
+{cause: DeletionHook, says: "A hook is blocking", next: "kubectl annotate machine m -n team pre-drain.delete.hook.machine.cluster.x-k8s.io/db-", objects: {
   Machine/m: {metadata: {deletionTimestamp: "2026-01-01T11:00:00Z", annotations: {pre-drain.delete.hook.machine.cluster.x-k8s.io/db: "", pre-terminate.delete.hook.machine.cluster.x-k8s.io/db: ""}}, status: {conditions: [{type: Deleting, status: "True", reason: WaitingForPreDrainHook}]}}}}
 ---
 {cause: SuccessorPending, says: "the only member", next: "kubectl describe machine m -n team", objects: {
@@ -210,10 +210,10 @@ Machine/m:
 {cause: RotationStalled, says: "Another writer", next: "kubectl describe credentialrotation k -n team", objects: {
   CredentialRotation/k: {status: {phase: Trust, conditions: [{type: Stalled, status: "True", reason: SecretChanged, message: "Another writer"}]}}}}
 ---
-{cause: RotationAtRest, says: "rests after phase Switch", next: "clusterctl rotate cluster demo -n team --to retire", objects: {
+{cause: RotationAtRest, says: "is paused after phase Switch", next: "clusterctl rotate cluster demo -n team --to retire", objects: {
   CredentialRotation/k: {status: {phase: Switch, conditions: [{type: Ready, status: "True", reason: PhaseReached}]}}}}
 ---
-{cause: OrderHeld, says: "came from a file", next: "kubectl annotate etcdrestore r -n team operations.clusterapi.io/held-", objects: {
+{cause: OrderHeld, says: "was imported from a file", next: "kubectl annotate etcdrestore r -n team operations.clusterapi.io/held-", objects: {
   EtcdRestore/r: {metadata: {annotations: {operations.clusterapi.io/held: "true"}}, status: {conditions: [{type: Stalled, status: "True", reason: Held}]}}}}
 ---
 {cause: Freeze, says: "until 2040-01-01T00:00:00Z", next: "kubectl edit maintenancewindow w -n team", objects: {
@@ -264,7 +264,7 @@ Machine/m:
   RolloutPolicy/fleet: {spec: {stages: [{name: prod, clusterSelector: {}}]},
     status: {problems: [{namespace: team, name: try, reason: GateFailed}], conditions: [{type: Stalled, status: "True", reason: RolloutFailed, message: "Cluster team/try is unhealthy"}]}}}}
 ---
-{cause: PreflightRunning, says: "until its pre-flight has run", next: "clusterctl upgrade check demo -n team --to v1.35.3", objects: {
+{cause: PreflightRunning, says: "until its pre-flight checks have run", next: "clusterctl upgrade check demo -n team --to v1.35.3", objects: {
   Cluster/demo: {metadata: {annotations: {
     operations.clusterapi.io/rollout-state: '{"change":{"id":"c1","machines":2,"version":"v1.35.3"},"waiting":{"reason":"PreflightRunning","message":"waits"}}',
     operations.clusterapi.io/rollout-stage: '{"stages":{"team/fleet":"prod"},"phase":"Checking","change":"c1"}'}}}}}

@@ -68,7 +68,8 @@ public final class ApiClient {
   /** Whether the API answers that it is ready; never throws. */
   public boolean ready() {
     try {
-      connection.call("check whether the API is ready", client -> client.raw("/readyz", "GET", null));
+      connection.call(
+          "check whether the API is ready", client -> client.raw("/readyz", "GET", null));
       return true;
     } catch (Failure e) {
       return false;

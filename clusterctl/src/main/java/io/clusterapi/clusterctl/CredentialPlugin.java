@@ -64,7 +64,8 @@ final class CredentialPlugin {
     try {
       return text.isEmpty() ? Instant.MAX : OffsetDateTime.parse(text).toInstant();
     } catch (DateTimeParseException e) {
-      throw failure("printed a status.expirationTimestamp that is not a valid time", "Update the plugin.");
+      throw failure(
+          "printed a status.expirationTimestamp that is not a valid time", "Update the plugin.");
     }
   }
 

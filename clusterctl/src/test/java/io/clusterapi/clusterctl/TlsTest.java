@@ -139,7 +139,8 @@ class TlsTest {
       new Thread(() -> hangUp(balancer)).start();
 
       assertThatThrownBy(() -> client(TRUST, USER).serverVersion())
-          .hasMessageContaining("cannot be reached: it closed the connection during the TLS handshake");
+          .hasMessageContaining(
+              "cannot be reached: it closed the connection during the TLS handshake");
     }
   }
 

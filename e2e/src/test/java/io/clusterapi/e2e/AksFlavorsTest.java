@@ -50,7 +50,7 @@ class AksFlavorsTest {
     ObjectNode cluster = file.objects().get(0);
     setMark(cluster, "eve");
     file.apply(stack.api(), line -> {});
-    awaitSaid(aks, "names Secret aks-classy/aks-classy-azure");
+    awaitSaid(aks, "references Secret aks-classy/aks-classy-azure");
     assertThat(resources(aks)).isEmpty();
 
     stack.api().apply(setMark(cluster, null));

@@ -141,7 +141,9 @@ class AksTest {
             .formatted(Instant.now().plus(Duration.ofHours(6)).toString().substring(11, 16)));
     clusterctl(0, "rollout approve fleet rest");
     cluster(SHOP)
-        .await("a closed window", () -> HeldClustersCase.isHeld(cluster(SHOP), "its window"));
+        .await(
+            "a closed window",
+            () -> HeldClustersCase.isHeld(cluster(SHOP), "its maintenance window"));
     assertThat(only(SHOP, PLANE).at("/status/version").asText()).isEqualTo(FIRST);
     delete("MaintenanceWindow", "nights");
     awaitBoth(PATCH);

@@ -157,7 +157,8 @@ docker | | v1.33.3 | v1.33.3-missing | image | spec.template.spec.backend.docker
     assertThat(user().clusterctl(Map.of(), file, "generate", "policy", "-f", "-", "--addons").out())
         .contains(ofAddons);
     assertThat(check(file, 0))
-        .containsPattern("rights of the add-ons|CSI driver has the privileges|Azure accepts");
+        .containsPattern(
+            "permissions that the add-ons need|CSI driver has the privileges|Azure accepts");
   }
 
   @Test
@@ -167,7 +168,7 @@ docker | | v1.33.3 | v1.33.3-missing | image | spec.template.spec.backend.docker
     clouds.begin();
 
     assertThat(check(file("aws", ""), 3))
-        .contains("Not checked, because the credentials may not ask", "--features check");
+        .contains("Not checked, because the credentials lack permission", "--features check");
   }
 
   private static String check(String file, int exitCode) {

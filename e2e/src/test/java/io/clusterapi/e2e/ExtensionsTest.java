@@ -90,11 +90,11 @@ class ExtensionsTest {
 
       awaitMessage(
           cluster,
-          "BeforeClusterCreate: the extension on-beforeclustercreate.extended holds the Cluster: not yet");
+          "BeforeClusterCreate: the extension on-beforeclustercreate.extended is blocking the Cluster: not yet");
       extension.on("BeforeClusterCreate", PASS);
       awaitMessage(
           cluster,
-          "the extension on-validatetopology.extended failed: it answered Failure: no budget");
+          "the extension on-validatetopology.extended failed: it returned Failure: no budget");
       assertThat(topology.all("AWSCluster")).isEmpty();
       extension.on("ValidateTopology", PASS);
       topology.awaitSettled(1, 1);
@@ -113,7 +113,8 @@ class ExtensionsTest {
 
       topology.edit(edited -> edited.put("version", "v1.35.3"));
       awaitMessage(
-          cluster, "BeforeWorkersUpgrade: the extension on-beforeworkersupgrade.extended holds");
+          cluster,
+          "BeforeWorkersUpgrade: the extension on-beforeworkersupgrade.extended is blocking");
       assertThat(cluster.workerMachines())
           .extracting(machine -> machine.at("/spec/version").asText())
           .containsExactly("v1.34.6");
@@ -124,7 +125,8 @@ class ExtensionsTest {
 
       cluster.delete();
       awaitMessage(
-          cluster, "BeforeClusterDelete: the extension on-beforeclusterdelete.extended holds");
+          cluster,
+          "BeforeClusterDelete: the extension on-beforeclusterdelete.extended is blocking");
       assertThat(cluster.machines())
           .hasSize(2)
           .noneMatch(machine -> machine.path("metadata").has("deletionTimestamp"));

@@ -74,7 +74,8 @@ class HeldRotationTest extends HeldClustersCase {
                 .at("/status/stages/0/message")
                 .asText()
                 .endsWith("2 changes, which rotates credentials"));
-    assertThat(rollout(5, "status")).contains("change " + upgrades.get(shop) + " waits behind it");
+    assertThat(rollout(5, "status"))
+        .contains("change " + upgrades.get(shop) + " is queued behind it");
     assertThat(machineNames()).isEqualTo(before);
 
     rollout(0, "approve fleet all");

@@ -81,9 +81,9 @@ definitions:
       TestUpdater.register(stack.api(), "rival", rival, cluster.namespace());
 
       setVariable(topology, "greeting", SECRET);
-      awaitBothOwners(topology, "wanted one handler, found on-canupdatemachine");
+      awaitBothOwners(topology, "expected one handler, found on-canupdatemachine");
       unregister("rival");
-      awaitTwoMachines(cluster, "it answered Failure: cannot write");
+      awaitTwoMachines(cluster, "it returned Failure: cannot write");
       extension.on(
           "UpdateMachine",
           (request, answer) -> answer.put("retryAfterSeconds", 1).put("message", "writing"));

@@ -51,7 +51,7 @@ class MoveTest {
   private static final String NAMESPACE = "moving";
   private static final int CLUSTERS = Settings.thorough() ? 20 : 4;
   private static final int KILLS = Settings.thorough() ? 30 : 2;
-  private static final List<String> STEPS = List.of("Stopping", "Copying", "Starting", "Removing");
+  private static final List<String> STEPS = List.of("Pausing", "Copying", "Starting", "Removing");
   private static final String HERE = " where namespace = '" + NAMESPACE + "'";
 
   private final Stack first;
@@ -148,7 +148,7 @@ class MoveTest {
     Commands.awaitStep(move, "Copying");
     move.destroyForcibly().waitFor();
     assertThatThrownBy(() -> cluster(names.get(0)).scaleWorkers(5))
-        .hasMessageContaining("takes no changes during the move to");
+        .hasMessageContaining("is read-only during the move to");
     succeeds(move("--abort"));
     assertEmpty(target);
   }

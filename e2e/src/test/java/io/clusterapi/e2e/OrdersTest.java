@@ -42,7 +42,7 @@ class OrdersTest {
     clusterctl("move -n orders --remove-from-source --to-directory " + folder.resolve("lost"));
 
     assertThat(clusterctl("move --from-directory " + folder.resolve("backup")))
-        .contains("DeletionRequest orders/kept-", "arrives held");
+        .contains("DeletionRequest orders/kept-", "will be held in the target");
 
     ObjectNode request = orders.list("DeletionRequest").get(0);
     Instant overdue = Instant.parse(request.at("/status/deleteAt").asText()).plusSeconds(30);

@@ -174,7 +174,7 @@ class PlaneBackupTest {
     String onlyInTheCloud =
         clusterctl(3, "restore --status").replaceFirst("(?s).*Held: (\\S+) \\(only in.*", "$1");
     assertThat(clusterctl(1, "restore --release " + onlyInTheCloud))
-        .contains("could double or end hosts");
+        .contains("could duplicate or terminate instances");
     cluster(SCALED).scaleWorkers(2);
     clusterctl(0, release + name(SCALED));
     cluster(SCALED).awaitReady(1, 2);

@@ -70,7 +70,7 @@ class PlaneKeysTest {
         until(
             "the Secrets are sealed again",
             () ->
-                Pattern.compile("\\b[1-9]\\d* stored Secrets were under a former key")
+                Pattern.compile("\\b[1-9]\\d* stored Secrets used an older key")
                     .matcher(Files.readString(local.logFile(Component.CONTROL_PLANE)))
                     .find());
         until("the gateway sends the new token", () -> countGatewayReloads(local) == 2);
@@ -80,7 +80,7 @@ class PlaneKeysTest {
         until("the old token is refused", () -> allAnswer(local, oldToken, 401));
         until("the gateway drops the old token", () -> countGatewayReloads(local) == 3);
         assertThatThrownBy(() -> account.get(TestCluster.CORE, "Cluster", "default", "shop"))
-            .hasMessageContaining("its key was retired");
+            .hasMessageContaining("its signing key was retired");
         shop.awaitReady(1, 2);
         assertThat(user.calls()).isGreaterThan(20);
         assertThat(user.failures()).isEmpty();

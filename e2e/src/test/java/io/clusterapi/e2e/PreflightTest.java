@@ -198,7 +198,8 @@ class PreflightTest {
 
     patch(cluster, "spec: {topology: {version: " + NEW + "}}");
     awaitHold(cluster, "apis: API flowcontrol");
-    awaitHold(cluster, "remedy: budgets: PodDisruptionBudget kube-system/dns");
+    awaitHold(
+        cluster, "blocked by a pre-flight check: budgets: PodDisruptionBudget kube-system/dns");
     assertThat(run(cluster, 1, "upgrade check", ""))
         .containsPattern("warning +apis")
         .containsPattern("failed +snapshot");

@@ -140,7 +140,7 @@ class RefusedCredentialsTest {
               stack.local().options().state().adminKubeconfig(), "describe cluster shop");
       assertThat(described.replaceAll("\\s+", " "))
           .contains("CloudAccountMismatch", "AWS account 222233334444", "Correct the credentials")
-          .doesNotContain("snapshot restore", "is gone");
+          .doesNotContain("snapshot restore", "is gone", "is missing or not responding");
 
       apply(AWS_KEYS.formatted("123456789012"));
       cluster.awaitReady(3, 9);

@@ -110,7 +110,7 @@ class ReportedProviderFilesTest {
       case "pool-zones-ignored.yaml" -> {
         awaitWorkers(1);
         patch(CORE, "MachinePool", "group", "{failureDomains: [eu-central-1b]}");
-        awaitCondition(AWS, "AWSManagedMachinePool", "keeps a node group in its first zones");
+        awaitCondition(AWS, "AWSManagedMachinePool", "keeps a node group in its original zones");
       }
       case "tags-removed-stay.yaml" -> checkTags();
       case "vsphere-endpoint-filled-later.yaml" ->

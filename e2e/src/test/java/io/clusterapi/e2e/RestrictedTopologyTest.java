@@ -81,7 +81,7 @@ class RestrictedTopologyTest {
 
   private void awaitRefusal(ObjectNode input) throws InterruptedException {
     String refusal =
-        "names Secret restricted/private, but %s restricted/%s was changed"
+        "references Secret restricted/private, but %s restricted/%s was changed"
             .formatted(input.path("kind").asText(), input.at("/metadata/name").asText());
     TestCluster cluster = restricted.cluster();
     cluster.await(

@@ -102,7 +102,7 @@ class RotateClusterTest {
         .contains("still trusts the old", "--to retire")
         .doesNotContain("spec.advanceTo");
     assertThat(ask(oldKeyWithBothAuthorities)).isEqualTo(200);
-    assertThat(replaceAll(steps.subList(6, steps.size()))).contains("refuses the old credentials");
+    assertThat(replaceAll(steps.subList(6, steps.size()))).contains("rejects the old credentials");
 
     assertThat(ask(oldKeyWithBothAuthorities)).isEqualTo(401);
     String renewed = credential(home);

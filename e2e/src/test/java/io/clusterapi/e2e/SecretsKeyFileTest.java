@@ -72,7 +72,7 @@ class SecretsKeyFileTest {
     StateFolder.writePrivately(file, newKey);
     assertThatThrownBy(() -> stack.local().startService(Component.CONTROL_PLANE))
         .rootCause()
-        .hasMessageContainingAll("capi.secrets.key-file", "default/kept", "further line");
+        .hasMessageContainingAll("capi.secrets.key-file", "default/kept", "another line");
 
     StateFolder.writePrivately(file, newKey + oldKey + "\n");
     stack.local().startService(Component.CONTROL_PLANE);

@@ -196,7 +196,7 @@ class SupportBundleTest {
     Path file = Files.writeString(own.resolve("old.zip"), "old");
     Path kubeconfig = stack.local().kubeconfig();
     assertThat(Commands.clusterctl(kubeconfig, 1, "support-bundle -o " + file))
-        .contains("exists already");
+        .contains("already exists");
     assertThat(file).hasContent("old");
     assertThat(
             Commands.clusterctl(kubeconfig, 1, "support-bundle shpo -o " + own.resolve("new.zip")))

@@ -356,7 +356,7 @@ class TopologyTest {
     soon(
         () ->
             assertThat(cluster.cluster().orElseThrow().at("/status/conditions").toString())
-                .contains("allowed-namespaces does not name default"));
+                .contains("allowed-namespaces does not list default"));
     elsewhere
         .objects()
         .get(0)

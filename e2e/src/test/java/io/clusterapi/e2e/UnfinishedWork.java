@@ -121,7 +121,7 @@ final class UnfinishedWork {
     endRotation();
     eventually(() -> listVersions("shop").equals(List.of(UPGRADE, UPGRADE)));
 
-    assertThat(store.clusterctl(0, "delete cluster maas --cancel")).contains("is called off");
+    assertThat(store.clusterctl(0, "delete cluster maas --cancel")).contains("is canceled");
     eventually(() -> api.get(OPERATIONS, "DeletionRequest", NAMESPACE, requestName).isEmpty());
 
     ObjectNode unprotected = JsonNodeFactory.instance.objectNode();

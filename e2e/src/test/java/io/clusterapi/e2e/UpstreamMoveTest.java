@@ -70,7 +70,7 @@ class UpstreamMoveTest {
     assertThat(clusterctl(0, "--from-upstream " + folder))
         .contains(
             "AWSCluster roaming/up-aws: vpc vpc-",
-            "The planners would create, replace and delete nothing.");
+            "The management plane would not create, replace or delete anything.");
     awaitRest();
 
     assertThat(machines()).isEqualTo(machines);

@@ -39,7 +39,8 @@ final class Refusals {
     if (controlPlane.mayBeAhead() && !running.isEmpty() && UpgradeRequest.isNewer(running, to)) {
       throw new Failure(
           "%s runs %s, which is newer than %s.".formatted(controlPlane.id(), running, to),
-          "A managed control plane cannot be downgraded. Choose %s or newer with --to.".formatted(running));
+          "A managed control plane cannot be downgraded. Choose %s or newer with --to."
+              .formatted(running));
     }
     requireForward(id, facts.declared(), to);
     for (MachineGroup group : facts.groups()) {
@@ -77,7 +78,8 @@ final class Refusals {
     if (!cluster.at("/spec/controlPlaneRef/kind").asText().equals("KubeadmControlPlane")
         || facts.objects().controlPlane().isEmpty()) {
       throw new Failure(
-          id + " has no KubeadmControlPlane.", "Only the etcd of a KubeadmControlPlane can be restored from a snapshot.");
+          id + " has no KubeadmControlPlane.",
+          "Only the etcd of a KubeadmControlPlane can be restored from a snapshot.");
     }
     facts.groups().forEach(group -> requireActive(group.id(), group.object()));
   }

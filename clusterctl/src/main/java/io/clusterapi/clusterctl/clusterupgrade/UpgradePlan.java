@@ -180,7 +180,8 @@ public final class UpgradePlan {
           || parsed.getMinor() >= to.getMinor()
           || byMinor.put(parsed.getMinor(), version) != null) {
         throw new Failure(
-            "--via %s is not a valid intermediate version for an upgrade to %s.".formatted(version, request.to()),
+            "--via %s is not a valid intermediate version for an upgrade to %s."
+                .formatted(version, request.to()),
             "Specify at most one patch release for each earlier minor version.");
       }
     }
@@ -208,9 +209,11 @@ public final class UpgradePlan {
     String first = "v%d.%d.0".formatted(UpgradeRequest.parse(request.to()).getMajor(), minor);
     if (facts.groups().get(0).mayBeAhead()
         && !RolloutState.hasPassed(facts.groups().get(0), first)) {
-      notes.add("The cloud must offer %s. Use --via to choose a later patch release.".formatted(first));
+      notes.add(
+          "The cloud must offer %s. Use --via to choose a later patch release.".formatted(first));
     } else if (!facts.groups().get(0).isManagedControlPlane()) {
-      notes.add("%s needs a machine image. Use --via to choose a later patch release.".formatted(first));
+      notes.add(
+          "%s needs a machine image. Use --via to choose a later patch release.".formatted(first));
     }
     return first;
   }

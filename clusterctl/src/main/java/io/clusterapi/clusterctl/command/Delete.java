@@ -67,7 +67,9 @@ final class Delete implements Runnable {
     ProviderOptions.Named named = providers.check();
     if (all != named.none()) {
       throw Text.failure(
-          all ? "--all cannot be combined with provider names." : "No option specifies what to delete.",
+          all
+              ? "--all cannot be combined with provider names."
+              : "No option specifies what to delete.",
           "Specify either --all or --infrastructure NAME.");
     }
     if (all) {

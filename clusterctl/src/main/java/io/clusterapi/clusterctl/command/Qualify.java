@@ -121,7 +121,7 @@ final class Qualify implements Callable<Integer> {
 
   @Option(
       names = {"-y", "--yes"},
-      description = "Does not ask.")
+      description = "Skips the confirmation prompt.")
   private boolean yes;
 
   @Option(

@@ -55,7 +55,8 @@ public final class ClusterManifest {
         objects.add(object.tree());
       }
       if (objects.isEmpty()) {
-        throw new Failure("There is no object in the template.", "Check that it is the right file.");
+        throw new Failure(
+            "There is no object in the template.", "Check that it is the right file.");
       }
       return objects;
     } catch (TemplateError e) {

@@ -79,7 +79,8 @@ public record Choices(
     for (String provider : providers) {
       if (ProviderCatalog.named(provider).filter(left::displaces).isPresent()) {
         throw Text.failure(
-            "The provider %s cannot run while the host cluster serves %s.".formatted(provider, left),
+            "The provider %s cannot run while the host cluster serves %s."
+                .formatted(provider, left),
             ("Remove either the provider or that API version from the options. clusterctl delete"
                     + " --infrastructure %s removes an installed provider.")
                 .formatted(provider));

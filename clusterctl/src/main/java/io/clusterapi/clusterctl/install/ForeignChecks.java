@@ -147,10 +147,13 @@ final class ForeignChecks {
     List<String> sentences = new ArrayList<>();
     if (!displaced.isEmpty()) {
       sentences.add(
-          "The built-in providers %s then cannot run here.".formatted(String.join(", ", displaced)));
+          "The built-in providers %s then cannot run here."
+              .formatted(String.join(", ", displaced)));
     }
     if (!hidden.isEmpty()) {
-      sentences.add("Only the gateway's own address then serves %s, not the host cluster.".formatted(Text.some(hidden)));
+      sentences.add(
+          "Only the gateway's own address then serves %s, not the host cluster."
+              .formatted(Text.some(hidden)));
     }
     if (affected.size() > hidden.size()) {
       sentences.add(

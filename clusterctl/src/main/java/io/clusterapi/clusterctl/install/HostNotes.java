@@ -37,7 +37,8 @@ final class HostNotes {
       namespaces = Set.copyOf(host.api().names("v1", "Namespace", ""));
     } catch (Failure failure) {
       host.say(
-          "Warning: cannot tell whether the namespace of every cluster still exists: " + failure.getMessage());
+          "Warning: cannot tell whether the namespace of every cluster still exists: "
+              + failure.getMessage());
       return;
     }
     List<String> lost =

@@ -124,7 +124,10 @@ public final class Installer {
             .collect(Collectors.joining(", "));
     String none = choices.bridge() ? "only foreign ones" : "none; add one with --infrastructure";
     host.say("  Providers:  " + (names.isEmpty() ? none : names));
-    choices.leftVersions().apiVersions().forEach(left -> host.say("  Served by the host cluster: " + left));
+    choices
+        .leftVersions()
+        .apiVersions()
+        .forEach(left -> host.say("  Served by the host cluster: " + left));
   }
 
   /** A provider that runs already reads its new Secret only when it starts. */

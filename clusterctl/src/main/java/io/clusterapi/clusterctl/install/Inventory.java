@@ -107,7 +107,8 @@ record Inventory(
   void refuseWhileUpgrading() {
     if (upgrading()) {
       throw Text.failure(
-          "The upgrade from %s to %s has not finished.".formatted(previous.title(), release.title()),
+          "The upgrade from %s to %s has not finished."
+              .formatted(previous.title(), release.title()),
           "Finish it with clusterctl upgrade apply.\nOr undo it with clusterctl upgrade rollback.");
     }
   }

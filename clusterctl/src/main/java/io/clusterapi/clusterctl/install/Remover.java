@@ -250,7 +250,9 @@ public final class Remover {
         throw Text.failure(
             "Cannot tell whether clusters exist: " + failure.getMessage(),
             "Nothing was deleted. Bring the services back with clusterctl init, or accept the risk with --orphan-clusters."
-                + (forGood ? " That destroys the stored objects and credentials of any clusters." : ""));
+                + (forGood
+                    ? " That destroys the stored objects and credentials of any clusters."
+                    : ""));
       }
       host.say("Warning: cannot tell whether clusters exist. Any that exist will be unmanaged.");
       return true;
@@ -260,7 +262,8 @@ public final class Remover {
     }
     if (forGood) {
       throw Text.failure(
-          "This would destroy the stored objects and credentials of " + Text.some(managed) + ".", remedy);
+          "This would destroy the stored objects and credentials of " + Text.some(managed) + ".",
+          remedy);
     }
     if (!orphan) {
       throw Text.failure(

@@ -11,8 +11,7 @@ import java.util.stream.Stream;
  * run side by side. Otherwise all old services stop before a new one leads.
  */
 public final class Upgrader {
-  private static final String TRY =
-      "1. Test each new service on standby, next to the old one";
+  private static final String TRY = "1. Test each new service on standby, next to the old one";
   private static final String STOP =
       "2. Stop all services; clusters keep running, the management API is unavailable";
   private static final String START = "3. Start the new services, which migrate their tables";
@@ -58,8 +57,8 @@ public final class Upgrader {
                   rolls
                       ? "\nIf a step fails, the upgrade is rolled back."
                       : "\nIf step 1 or 2 fails, the upgrade is rolled back. From step 3 on,"
-                            + " the old version cannot read the data: back up PostgreSQL and"
-                            + " Kafka first.");
+                          + " the old version cannot read the data: back up PostgreSQL and"
+                          + " Kafka first.");
               host.say("To upgrade, run clusterctl upgrade apply with the same options.");
             });
   }
@@ -192,9 +191,7 @@ public final class Upgrader {
   /** Rolls back if possible, and returns advice for the user. */
   private String recover() {
     if (!canGoBack()) {
-      return unreadable()
-          + "\nFix the cause and run clusterctl upgrade apply again.\n"
-          + RESTORE;
+      return unreadable() + "\nFix the cause and run clusterctl upgrade apply again.\n" + RESTORE;
     }
     try {
       goBack(false);

@@ -63,7 +63,8 @@ final class Archive implements Store {
     }
     Archive archive = openFile(file, passphrase);
     if (archive.backup().isPresent()) {
-      throw new Failure(file + " is a backup of a whole management plane.", "Use clusterctl restore.");
+      throw new Failure(
+          file + " is a backup of a whole management plane.", "Use clusterctl restore.");
     }
     return archive;
   }

@@ -178,7 +178,9 @@ final class Arrival {
       if (Orders.canBeHeld(entry.kind(), order) && (isImport() || Orders.isHeld(order))) {
         noteHold(entry);
       } else if (stage == Orders.Stage.BEGUN && isImport()) {
-        notes.add("Warning: %s has already started, and will continue in the target.".formatted(entry.key()));
+        notes.add(
+            "Warning: %s has already started, and will continue in the target."
+                .formatted(entry.key()));
       }
     }
   }
@@ -270,7 +272,7 @@ final class Arrival {
               + (entry.uid().equals(found.uid())
                   ? " is in the target already, with the same UID.\nDo not delete it on either side: that deletes its machines."
                   : " already exists in the target with a different UID.\nMove it out of the"
-                        + " target first, or choose another target."));
+                      + " target first, or choose another target."));
     } else if (entry.kind().equals("RolloutPolicy")
         && !holds(source, entry).equals(holds(target, found))) {
       problems.add(

@@ -111,8 +111,7 @@ final class Exported {
     if (object.at("/metadata/annotations").has(MoveEntry.BLOCK_MOVE)) {
       objects.refuse(
           object,
-          "has the annotation\n%s. Remove it to allow the move."
-              .formatted(MoveEntry.BLOCK_MOVE));
+          "has the annotation\n%s. Remove it to allow the move.".formatted(MoveEntry.BLOCK_MOVE));
     }
     Kind type = Imported.typeOf(object).orElseThrow();
     ProviderCatalog.of(type.owner())

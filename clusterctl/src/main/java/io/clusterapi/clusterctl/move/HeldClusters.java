@@ -51,8 +51,7 @@ public final class HeldClusters {
     List<ClusterName> unknown =
         held.stream().map(HeldCluster::cluster).filter(one -> !stored.contains(one)).toList();
     if (unknown.size() < held.size()) {
-      out.accept(
-          "A held cluster is not reconciled. Make its objects match its cloud resources,");
+      out.accept("A held cluster is not reconciled. Make its objects match its cloud resources,");
       out.accept("then run clusterctl restore --release NAME.");
       out.accept(ADOPT_LATER);
     }

@@ -114,7 +114,10 @@ final class Imported implements Store {
     Optional<Kind> type = typeOf(object);
     if (type.isEmpty()) {
       objects.remove(object);
-      notes.add("  " + key(object) + ": not imported, because the management plane does not use its kind");
+      notes.add(
+          "  "
+              + key(object)
+              + ": not imported, because the management plane does not use its kind");
     } else if (uid(object).isEmpty() || !object.path("metadata").has("creationTimestamp")) {
       objects.refuse(
           object,

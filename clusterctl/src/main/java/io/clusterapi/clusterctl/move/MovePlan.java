@@ -160,7 +160,8 @@ record MovePlan(
                     Collectors.counting()));
     List<String> lines = new ArrayList<>();
     counts.forEach((what, count) -> lines.add("  " + what + ": " + count(count, "object")));
-    copied.forEach(entry -> lines.add("  " + entry.key() + ": copied, and also kept in the source"));
+    copied.forEach(
+        entry -> lines.add("  " + entry.key() + ": copied, and also kept in the source"));
     return lines;
   }
 

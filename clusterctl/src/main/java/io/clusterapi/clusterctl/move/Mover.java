@@ -297,7 +297,9 @@ public final class Mover {
     }
     if (move.side() == Side.SOURCE) {
       out.accept(
-          move.givesUp() ? "Removing the clusters from the source" : "Resuming reconciliation in the source");
+          move.givesUp()
+              ? "Removing the clusters from the source"
+              : "Resuming reconciliation in the source");
       plane.finish(
           move, () -> Departure.read(plane, move.namespaces(), move.clusters()).plan().moved());
     } else {
@@ -351,8 +353,7 @@ public final class Mover {
 
   /** Tells of an open move. False if a dry run ends with that. */
   private boolean resumes(Optional<Move> open) {
-    open.ifPresent(
-        move -> out.accept((dryRun ? "Would resume " : "Resuming ") + move.title()));
+    open.ifPresent(move -> out.accept((dryRun ? "Would resume " : "Resuming ") + move.title()));
     return open.isEmpty() || !dryRun;
   }
 

@@ -36,7 +36,8 @@ public final class PlaneRestore {
   /** Opens a backup and checks every part of it. */
   public PlaneRestore(Path file, String passphrase, Consumer<String> out) {
     if (!Files.isRegularFile(file)) {
-      throw new Failure("There is no file " + file + ".", "Specify a file written by clusterctl backup.");
+      throw new Failure(
+          "There is no file " + file + ".", "Specify a file written by clusterctl backup.");
     }
     this.archive = Archive.openFile(file, passphrase);
     this.backup =

@@ -195,7 +195,7 @@ public final class UpstreamMover {
       out.accept("Moved. " + plane.name() + " manages the clusters.");
     } else {
       upstream.resume(clusters);
-      out.accept("Moved. " + upstream.id() + " has the clusters.");
+      out.accept("Moved. " + upstream.id() + " manages the clusters.");
     }
     upstream.advise(side == Side.TARGET).forEach(out);
   }

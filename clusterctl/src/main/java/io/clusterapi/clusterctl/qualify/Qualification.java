@@ -175,7 +175,8 @@ public final class Qualification {
     }
     if (found.resources().size() < machines) {
       throw new Failure(
-          "The search of the cloud did not find all of the %d running Machines.".formatted(machines),
+          "The search of the cloud did not find all of the %d running Machines."
+              .formatted(machines),
           "Look for leftovers in the cloud's console afterwards.");
     }
     return Verdict.PASSED;

@@ -87,7 +87,7 @@ record TrialCluster(TrialManifest manifest, ClusterFollower follower, Consumer<S
           if (ready != wanted
               || !MachineGroup.of(cluster).stream().allMatch(MachineGroup::isComplete)) {
             return Optional.of(
-                "Machines: %d wanted, %d present, %d ready"
+                "Machines: %d desired, %d present, %d ready"
                     .formatted(wanted, cluster.machines().size(), ready));
           }
           return cluster.available()

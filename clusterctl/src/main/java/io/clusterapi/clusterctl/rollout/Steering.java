@@ -51,12 +51,13 @@ public record Steering(ApiClient api, String namespace) {
                 label(name) + (paused ? " is already paused." : " is not paused."),
                 !paused && Progress.of(policy.getStatus()).isStalled()
                     ? "The rollout has stopped. clusterctl rollout status shows why, and how"
-                          + " to continue."
+                        + " to continue."
                     : "");
           }
           return paused ? "true" : "";
         });
-    return label(name) + (paused ? " is paused. No further Machine replacement will start." : " is resumed.");
+    return label(name)
+        + (paused ? " is paused. No further Machine replacement will start." : " is resumed.");
   }
 
   /**
@@ -129,7 +130,8 @@ public record Steering(ApiClient api, String namespace) {
     if (cluster.message().isEmpty() && !deferred) {
       throw cluster.deferred().isEmpty()
           ? new Failure(
-              "Cluster %s has no held change.".formatted(cluster.cluster()), "Apply the change first.")
+              "Cluster %s has no held change.".formatted(cluster.cluster()),
+              "Apply the change first.")
           : new Failure(
               "Cluster %s is already rotating its credentials.".formatted(cluster.cluster()),
               "To release the edit that waits behind the rotation, add --change %s."
@@ -154,13 +156,14 @@ public record Steering(ApiClient api, String namespace) {
           removeEntries(releases, cluster);
           releases.add(cluster.cluster() + "=" + (deferred ? named : cluster.change()));
         });
-    return
-        ("Cluster %s may start %s without waiting for its turn.\nA pause, a skip, the stage's"
-                + " limit%s can still hold it.")
+    return ("Cluster %s may start %s without waiting for its turn.\nA pause, a skip, the stage's"
+            + " limit%s can still hold it.")
         .formatted(
             cluster.cluster(),
             deferred ? "change " + named : cluster.describeChange(),
-            cluster.rotating() && !deferred ? " and maintenance windows" : ", maintenance windows and pre-flight checks");
+            cluster.rotating() && !deferred
+                ? " and maintenance windows"
+                : ", maintenance windows and pre-flight checks");
   }
 
   private static boolean removeEntries(Set<String> entries, Standing cluster) {
@@ -170,7 +173,8 @@ public record Steering(ApiClient api, String namespace) {
   private void changeList(Standing cluster, String annotation, Consumer<Set<String>> change) {
     if (cluster.policy().isEmpty()) {
       throw new Failure(
-          "Cluster %s does not belong to a stage of exactly one RolloutPolicy.".formatted(cluster.cluster()),
+          "Cluster %s does not belong to a stage of exactly one RolloutPolicy."
+              .formatted(cluster.cluster()),
           "See what holds it with clusterctl rollout status.");
     }
     String[] path = cluster.policy().split("/", 2);

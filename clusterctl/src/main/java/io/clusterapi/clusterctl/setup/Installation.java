@@ -108,7 +108,7 @@ public record Installation(ApiClient api, String namespace, Instant now, Consume
     said.accept(
         phase == InstallationKeys.Phase.Retire
             ? "The old token and CA become invalid once the Pods see the change. Back"
-                  + " up the Secret "
+                + " up the Secret "
                 + OWN_KEYS
                 + " again."
             : "Wait five minutes, until all Pods see the change, before the next phase.");

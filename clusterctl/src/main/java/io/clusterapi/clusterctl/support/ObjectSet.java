@@ -111,7 +111,9 @@ final class ObjectSet {
       return;
     }
     if (++references > MOST_REFERENCES) {
-      gaps.add("Some objects of " + subject, "a bundle follows at most " + MOST_REFERENCES + " references");
+      gaps.add(
+          "Some objects of " + subject,
+          "a bundle follows at most " + MOST_REFERENCES + " references");
       return;
     }
     Optional<ObjectNode> found =

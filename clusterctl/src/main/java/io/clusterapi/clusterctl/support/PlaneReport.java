@@ -46,7 +46,9 @@ record PlaneReport(JsonNode answer) {
       return report;
     } catch (Failure failure) {
       boolean older = failure instanceof ApiFailure refusal && refusal.code() == 404;
-      gaps.add(ALL_OF_IT, older ? "this management plane is older than release 0.5" : failure.getMessage());
+      gaps.add(
+          ALL_OF_IT,
+          older ? "this management plane is older than release 0.5" : failure.getMessage());
       return new PlaneReport(MissingNode.getInstance());
     }
   }
@@ -65,8 +67,8 @@ record PlaneReport(JsonNode answer) {
       if (service.path("otherReplicas").asBoolean()) {
         gaps.add(
             what,
-                "only one active replica was queried; see the logs of the others for their"
-                    + " failed calls");
+            "only one active replica was queried; see the logs of the others for their"
+                + " failed calls");
       }
       int leftOut =
           service.path(CALLS + "LeftOut").asInt() + service.path(OPERATIONS + "LeftOut").asInt();

@@ -67,7 +67,8 @@ record PodFiles(ApiClient api, Gaps gaps, BundleArchive archive) {
             .sorted(Comparator.comparing(PodFiles::isReady))
             .toList();
     if (services.size() > MOST_PODS_WITH_LOGS) {
-      gaps.add("Some logs", "a bundle includes the logs of at most " + MOST_PODS_WITH_LOGS + " Pods");
+      gaps.add(
+          "Some logs", "a bundle includes the logs of at most " + MOST_PODS_WITH_LOGS + " Pods");
     }
     for (ObjectNode pod : services.stream().limit(MOST_PODS_WITH_LOGS).toList()) {
       addLog(nameOf(pod), false);

@@ -250,7 +250,8 @@ public final class SupportBundle {
   }
 
   private static Failure exists(Path file) {
-    return new Failure(file + " already exists.", "Remove it, or specify another file with --output.");
+    return new Failure(
+        file + " already exists.", "Remove it, or specify another file with --output.");
   }
 
   private static Failure unwritable(Path file, IOException cause) {

@@ -34,7 +34,9 @@ public final class Explanation {
     String name = cluster.at("/metadata/name").asText();
     if (!cluster.path("spec").has("topology")) {
       throw new Failure(
-          "The cluster " + name + " has no ClusterClass, so each value is set directly in its object.",
+          "The cluster "
+              + name
+              + " has no ClusterClass, so each value is set directly in its object.",
           "See who set it with kubectl get KIND NAME -o yaml --show-managed-fields.");
     }
     Matcher parts = OF_KIND.matcher(query);

@@ -56,7 +56,7 @@ class ClusterctlTest extends CommandTest {
               lastTransitionTime: "2026-01-01T00:00:00Z"
             waiting:
               cause: None
-              text: 'Waiting for nothing: the cluster is as declared'
+              text: 'Waiting for nothing: the cluster matches its spec'
               need: Nothing
             """);
   }
@@ -127,7 +127,8 @@ class ClusterctlTest extends CommandTest {
         .put("status", "False")
         .put("message", "exceeded quota");
     assertThat(run("get", "kubeconfig", "demo")).isEqualTo(1);
-    assertThat(err.toString()).contains("could not be published to the host cluster: exceeded quota");
+    assertThat(err.toString())
+        .contains("could not be published to the host cluster: exceeded quota");
 
     ObjectNode secret = object("v1", "Secret", "demo-kubeconfig");
     secret
@@ -405,7 +406,8 @@ class ClusterctlTest extends CommandTest {
   @Test
   void aTimeWithoutAKnownUnitIsRefusedWithExamples() {
     assertThat(run("get", "certificates", "--within=1w")).isEqualTo(2);
-    assertThat(err.toString()).contains("--within", "'1w' is not a valid duration", "90s, 30m or 1d");
+    assertThat(err.toString())
+        .contains("--within", "'1w' is not a valid duration", "90s, 30m or 1d");
   }
 
   private static List<CommandLine> all(CommandLine command) {

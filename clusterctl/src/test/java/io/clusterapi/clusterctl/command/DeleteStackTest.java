@@ -108,7 +108,7 @@ class DeleteStackTest extends HostClusterTest {
 
     assertThat(run("delete", "--all", "--include-namespace")).isOne();
 
-    assertThat(err.toString()).contains("Cluster team/demo");
+    assertThat(err.toString()).containsPattern("Cluster\\steam/demo");
     assertThat(server.all()).containsKeys(NAMESPACE, DEPLOYMENTS + "gateway");
   }
 }

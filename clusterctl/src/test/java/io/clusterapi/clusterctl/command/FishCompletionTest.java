@@ -18,7 +18,7 @@ class FishCompletionTest extends CommandTest {
     assertThat(run("completion", "fish")).isZero();
     assertThat(out.toString())
         .contains(
-            "-n '__clusterctl_at upgrade cluster' -l to -x -d 'For example v1.35.3'\n",
+            "-n '__clusterctl_at upgrade cluster' -l to -x -d 'Target Kubernetes version, such as v1.35.3'\n",
             "-n '__clusterctl_at generate yaml' -l env -r -F",
             "template\\'s");
   }

@@ -243,7 +243,8 @@ class RepeatedOrdersTest extends CommandTest {
     takeSnapshot("second", "v1.33.4");
     set(first("KubeadmControlPlane"), "/spec", "version: v1.34.1");
     ending = null;
-    assertThat(call(1, "upgrade undo demo --yes --timeout 0")).contains("will be rolled back to v1.33.4");
+    assertThat(call(1, "upgrade undo demo --yes --timeout 0"))
+        .contains("will be rolled back to v1.33.4");
     server.all().keySet().stream()
         .filter(path -> path.contains("/etcdrestores/"))
         .forEach(server::remove);

@@ -76,7 +76,7 @@ class BuiltInTemplatesTest {
     objects.forEach(BuiltInTemplatesTest::isAdmittedAsItIs);
     assertThat(BuiltInTemplates.readGaps("azure", flavor).toString())
         .contains("aks.md")
-        .doesNotContain("plug-in");
+        .doesNotContain("CNI plugin");
   }
 
   @Test

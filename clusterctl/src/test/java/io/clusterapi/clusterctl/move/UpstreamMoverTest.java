@@ -201,7 +201,8 @@ class UpstreamMoverTest {
     new UpstreamMover(printed::append, true, upstream, plane.plane()).takeOver(TEAM, List.of());
 
     assertThat(printed)
-        .contains("AWSCluster team/web: vpc vpc-0a1", "would not create, replace or delete anything");
+        .contains(
+            "AWSCluster team/web: vpc vpc-0a1", "would not create, replace or delete anything");
     assertThat(api.requests).allMatch(request -> request.startsWith("GET"));
     assertUntouched();
   }

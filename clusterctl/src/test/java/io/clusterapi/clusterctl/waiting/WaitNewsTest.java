@@ -85,7 +85,7 @@ class WaitNewsTest {
 
     Wait wait = Waits.find(cluster, recording(objects, reads, ""), now);
 
-    assertThat(wait.text()).isEqualTo("A quota of the cloud stops Machine m0 (and 1999 more)");
+    assertThat(wait.text()).isEqualTo("A cloud quota is blocking Machine m0 (and 1999 more)");
     assertThat(reads).containsOnlyOnce("Machine").hasSizeLessThan(20);
   }
 

@@ -65,7 +65,7 @@ public final class CacheFolder {
     } catch (IOException e) {
       throw new StartException(
           ("Cannot unpack %s into %s: %s. Check the free space and permissions, or choose"
-              + " another directory with -D%s=DIRECTORY.")
+                  + " another directory with -D%s=DIRECTORY.")
               .formatted(name, cache, e.getMessage(), SETTING),
           e);
     }

@@ -84,7 +84,7 @@ public final class ChildProcess implements Running {
             earlier -> {
               throw new StartException(
                   ("%s is already running as process %d, started earlier and recorded in"
-                      + " %s. Stop that one first.")
+                          + " %s. Stop that one first.")
                       .formatted(settings.name(), earlier.identity().pid(), settings.recordFile()));
             });
   }

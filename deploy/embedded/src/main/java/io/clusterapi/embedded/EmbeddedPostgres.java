@@ -283,7 +283,7 @@ public final class EmbeddedPostgres extends EmbeddedServer {
     if (ours || somePostgres) {
       throw new StartException(
           ("A PostgreSQL server, process %d, is already running on the data in %s. Stop it"
-              + " first: kill -INT %d")
+                  + " first: kill -INT %d")
               .formatted(pid, settings.folder(), pid));
     }
   }

@@ -53,7 +53,8 @@ final class Guard {
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start());
       } catch (IOException e) {
-        throw new StartException("Cannot start /bin/sh, which stops the servers when this process exits", e);
+        throw new StartException(
+            "Cannot start /bin/sh, which stops the servers when this process exits", e);
       }
     }
     return instance;

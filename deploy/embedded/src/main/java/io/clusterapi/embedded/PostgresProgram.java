@@ -42,8 +42,8 @@ final class PostgresProgram {
     if (in == null) {
       throw new StartException(
           ("There are no PostgreSQL programs for this platform (%s, %s) on the class path."
-              + " Run the build on this machine to get the matching ones. Linux and macOS on"
-              + " amd64 and arm64 are supported.")
+                  + " Run the build on this machine to get the matching ones. Linux and macOS on"
+                  + " amd64 and arm64 are supported.")
               .formatted(System.getProperty("os.name"), System.getProperty("os.arch")));
     }
     return in;

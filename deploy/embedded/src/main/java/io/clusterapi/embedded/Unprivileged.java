@@ -117,7 +117,8 @@ enum Unprivileged {
               List.of("chown", "-R", user + ":" + user, folder.toString()), null, Map.of(), "");
       if (outcome.exitCode() != 0) {
         throw new StartException(
-            "Cannot change the owner of directory %s to user %s: %s".formatted(folder, user, outcome.output()));
+            "Cannot change the owner of directory %s to user %s: %s"
+                .formatted(folder, user, outcome.output()));
       }
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot read the owner of " + folder, e);

@@ -114,7 +114,7 @@ public final class AdminKubeconfig {
                 new Failure(
                     file
                         + " has no token for the user admin, and client certificates do"
-                              + " not work through a proxy.",
+                        + " not work through a proxy.",
                     "Add one, or print a kubeconfig with clusterctl get account."));
   }
 }

@@ -143,7 +143,7 @@ public record LocalSettings(
       if (!known.contains(provider)) {
         throw new InvalidSetting(
             ("The setting %s (or %s) has the unknown provider '%s'; expected a"
-                + " comma-separated list of %s, or all.")
+                    + " comma-separated list of %s, or all.")
                 .formatted(
                     PREFIX + "providers",
                     variable(PREFIX + "providers"),

@@ -59,7 +59,7 @@ public final class Training {
       if (!without.isEmpty()) {
         said.accept(
             ("%s will start more slowly: writing its class-data archive timed out. The"
-                + " next ./capi build tries again.")
+                    + " next ./capi build tries again.")
                 .formatted(String.join(", ", without)));
       }
       return true;
@@ -132,7 +132,9 @@ public final class Training {
         stack.listClasses(programs.get(0).component(), classList);
       }
       if (!shared.write(programs, classList, log)) {
-        said.accept("No shared class-data archive was created, so the services need more memory. See " + log);
+        said.accept(
+            "No shared class-data archive was created, so the services need more memory. See "
+                + log);
       }
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot write into " + options.cache(), e);
@@ -148,7 +150,7 @@ public final class Training {
       } catch (RuntimeException e) {
         said.accept(
             ("The class-data archives cover only startup, because the training run failed:"
-                + " %s. See %s")
+                    + " %s. See %s")
                 .formatted(e.getMessage(), keepLogs(options)));
       }
     }

@@ -77,7 +77,7 @@ class UnreachableNodesTest {
     String tree = user.describe();
     System.out.println(tree);
     assertThat(tree.replaceAll("[\\s│]+", " "))
-        .contains("Not remediated: MachineHealthCheck workers acts only while at most 30%");
+        .contains("Not remediated: MachineHealthCheck workers remediates only while at most 30%");
     assertThat(cluster.machines()).noneMatch(User::isDeleting);
     assertThat(names(cluster.machines())).isEqualTo(before);
   }

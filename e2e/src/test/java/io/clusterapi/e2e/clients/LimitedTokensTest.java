@@ -158,7 +158,7 @@ class LimitedTokensTest {
 
     for (String way : List.of("apply", "apply --server-side")) {
       assertThat(refused(owner, "kubectl " + way + " -f " + file))
-          .contains("create it first", "a right that the user lacks");
+          .contains("create it first", "a permission that the user lacks");
     }
     Commands.clusterctl(owner, 0, "get account reader --role view");
     ok(admin, "kubectl delete namespace several");

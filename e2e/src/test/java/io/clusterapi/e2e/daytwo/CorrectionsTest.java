@@ -214,7 +214,7 @@ class CorrectionsTest {
     Thread.sleep(Duration.ofSeconds(30).toMillis());
     assertThat(awaitAnswer("custom/ubuntu-2404-kube-v1.35.3"))
         .contains("Problem")
-        .doesNotContain("by itself");
+        .doesNotContain("No action is needed");
     assertThat(isAsDeclared()).isFalse();
     assertThat(Conditions.isTrue(conditions(), "RollingOut")).isTrue();
     user.apply(

@@ -156,7 +156,8 @@ class ReportedDayTwoFilesTest {
     user.clusterctl(0, "rollout restart machinedeployment/small-workers");
     user.await("the old worker's end", () -> user.find(CORE, "Machine", old).isEmpty());
 
-    user.awaitStatus(OPERATIONS, "RolloutPolicy", "fleet", "waits for a gate: Ready is missing");
+    user.awaitStatus(
+        OPERATIONS, "RolloutPolicy", "fleet", "waits for a health gate: Ready is missing");
     assertThat(user.clusterctl(IN_PROGRESS, "rollout status").replaceAll("\\s+", " "))
         .contains("small", "Ready is missing", "no selected Cluster has");
   }
@@ -363,7 +364,7 @@ class ReportedDayTwoFilesTest {
                         machine -> !machine.at("/status/initialization/provisioned").asBoolean())
                     .filter(
                         machine ->
-                            machine.path("status").toString().contains("refused the credentials"))
+                            machine.path("status").toString().contains("rejected the credentials"))
                     .count()
                 == 2);
 
@@ -391,7 +392,8 @@ class ReportedDayTwoFilesTest {
     user.awaitStatus(VSPHERE, "VSphereCluster", cluster, "CredentialsRefused");
     assertThat(readVCenter(cluster).path("status").asText()).isEqualTo("False");
     assertThat(readVCenter(cluster).path("reason").asText()).isEqualTo("CredentialsRefused");
-    assertThat(readVCenter(cluster).path("message").asText()).contains("refused", "Secret", secret);
+    assertThat(readVCenter(cluster).path("message").asText())
+        .contains("rejected", "Secret", secret);
   }
 
   private void correctAccount(String cluster, String secret) {

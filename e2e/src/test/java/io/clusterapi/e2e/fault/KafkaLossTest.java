@@ -95,7 +95,7 @@ class KafkaLossTest {
         .cluster()
         .await(
             "health that names the missing service",
-            () -> health().contains("waits for cluster-svc."));
+            () -> health().contains("is waiting for cluster-svc."));
     cluster.cluster().scaleWorkers(0);
     String keys =
         "/api/v1/namespaces/%s/secrets/%s-ca"

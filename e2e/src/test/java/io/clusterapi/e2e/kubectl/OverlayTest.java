@@ -83,7 +83,7 @@ class OverlayTest {
   /** The simulated cluster runs the same programs under every tag. */
   private static void upgradeAndGoBack(SimulatedHost host, Kubectl kubectl) throws Exception {
     assertThat(clusterctl(host, 1, "upgrade apply --set capi.postgres.username=nobody"))
-        .contains("The new cluster-svc does not start", "The upgrade is undone")
+        .contains("The new cluster-svc does not start", "The upgrade was rolled back")
         .doesNotContain("2. Replace");
     clusterctl(host, 0, "upgrade apply --image-tag next");
     assertThat(images(kubectl)).hasSize(5).allMatch(image -> image.endsWith(":next"));

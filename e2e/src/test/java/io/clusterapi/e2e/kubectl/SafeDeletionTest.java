@@ -122,7 +122,7 @@ class SafeDeletionTest {
     TestCluster cluster = create("aws", "late").awaitReady(1, 1);
     clusterctl(stack, 1, "late", "--after soon");
     clusterctl(stack, 0, "late", "--after 1h");
-    assertThat(clusterctl(stack, 1, "late", "--after 2h")).contains("requested already");
+    assertThat(clusterctl(stack, 1, "late", "--after 2h")).contains("already been requested");
     ok("delete --wait=false -n capa-system secret/late awsclusterstaticidentity/late");
     ok("wait -n late deletionrequests --all --for=condition=Reconciling");
     String deadline = readRequest(stack).at("/status/deleteAt").asText();
@@ -150,7 +150,7 @@ class SafeDeletionTest {
       cluster.await("the source's credentials gone", () -> countCredentials(stack) == 0);
       assertThat(countCredentials(target)).isEqualTo(2);
       assertThat(readRequest(target).at("/status/deleteAt").asText()).isEqualTo(deadline);
-      assertThat(clusterctl(target, 0, "late", "--cancel")).contains("is called off");
+      assertThat(clusterctl(target, 0, "late", "--cancel")).contains("is canceled");
       assertThat(stack.ledger().history("late"))
           .noneMatch(entry -> entry.isDelete() && entry.isInstance());
 

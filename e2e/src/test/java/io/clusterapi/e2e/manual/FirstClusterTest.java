@@ -107,7 +107,7 @@ class FirstClusterTest {
       }
       String checked = reader.take(MAKING.get(0));
       if (cloud.equals("aws")) {
-        assertThat(checked).contains("role has the rights of the add-ons");
+        assertThat(checked).contains("role has the permissions that the add-ons need");
       }
     }
   }
@@ -184,7 +184,7 @@ class FirstClusterTest {
     recipe
         .bundle("complete", List.of(address, Map.of("NETWORK_PLUGIN", "none")))
         .apply(stack.api(), line -> {});
-    awaitAnswer(cluster, "network plug-in", "apply -f network-plugin.yaml");
+    awaitAnswer(cluster, "CNI plugin", "apply -f network-plugin.yaml");
     Commands.clusterctl(
         stack.local().kubeconfig(), 3, "describe cluster -n bare " + cluster.name());
 

@@ -148,11 +148,11 @@ class QualificationTest {
   void nothingIsCreatedWithoutConsentOrWithWrongOptions() throws IOException {
     assertThat(qualify(1, "aws", ""))
         .contains("AWSCluster qualify-", "Begin? [y/N]", "not confirmed");
-    assertThat(qualify(1, "aws", "--yes --upgrade-to v1.20.0")).contains("Name a newer version");
+    assertThat(qualify(1, "aws", "--yes --upgrade-to v1.20.0")).contains("Specify a newer version");
     assertThat(qualify(1, "aws", "--yes --flavor machinepool"))
         .contains("needs a KubeadmControlPlane");
     assertThat(qualify(1, "aws", "--cleanup production"))
-        .contains("not the cluster of a qualification");
+        .contains("not a cluster that clusterctl qualify created");
     assertThat(qualify(1, "maas", "--yes --worker-machine-count 9000"))
         .containsPattern("failed +check");
   }
@@ -171,7 +171,7 @@ class QualificationTest {
                         "/apis/" + CheckRequest.API_VERSION + "/namespaces/default/checks",
                         request,
                         "search"))
-        .hasMessageContaining("only for the Cluster of a qualification");
+        .hasMessageContaining("only for a Cluster that clusterctl qualify creates");
   }
 
   private Process startUntil(String step) throws IOException {

@@ -53,7 +53,7 @@ class KeysPageTest {
           .last()
           .asString()
           .contains("3649d");
-      assertThat(clusterctl(0, "get certificates --within 30")).contains("No certificate ends");
+      assertThat(clusterctl(0, "get certificates --within 30")).contains("No certificate expires");
       assertThat(clusterctl(1, "get certificates --within 400d"))
           .contains("vault-kubeconfig")
           .doesNotContain("vault-ca");

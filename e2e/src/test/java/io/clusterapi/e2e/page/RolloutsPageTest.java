@@ -145,7 +145,7 @@ class RolloutsPageTest {
         .containsPattern("canary +1 +retail/staging +1 +now")
         .containsSubsequence("shop-us", "approval of prod", "shop-eu", "end of freeze sale")
         .contains("No policy governs 1 cluster: retail/lab", "4 machines in 4 clusters");
-    assertThat(clusterctl(0, "rollout plan")).contains("No machine is to change");
+    assertThat(clusterctl(0, "rollout plan")).contains("No machines will change");
     assertThat(clusterctl(0, "rollout windows")).containsPattern("retail/sale +region=eu +Frozen");
   }
 

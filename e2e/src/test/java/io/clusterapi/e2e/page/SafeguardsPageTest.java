@@ -167,10 +167,10 @@ class SafeguardsPageTest {
     assertThat(move(0, "--remove-from-source -n guarded --to-directory", "archive"))
         .contains("Wrote");
     assertThat(statuses()).isEmpty();
-    assertThat(move(0, "--from-directory", "archive")).contains("arrives held");
+    assertThat(move(0, "--from-directory", "archive")).contains("will be held in the target");
     shop.awaitReady(1, 1);
 
-    user.sees(PENDING, "is on hold", "came from a file");
+    user.sees(PENDING, "is on hold", "was imported from a file");
     stack
         .api()
         .patch(
@@ -213,7 +213,7 @@ class SafeguardsPageTest {
 
     user.sees(".sentence", "Restoring the snapshot first", "Machine");
     assertThat(move(1, "-n guarded --to-directory", "second"))
-        .contains("EtcdRestore", "has not ended");
+        .contains("EtcdRestore", "is still running");
   }
 
   @Test

@@ -179,7 +179,7 @@ final class Story {
             .filter(state -> !upgradeHeld || state.change().version().isEmpty());
     // Two held upgrades add up to a skipped version. The pre-flight names the way around.
     if (waiting
-        .filter(state -> state.waiting().message().contains("Go through v1.34"))
+        .filter(state -> state.waiting().message().contains("Upgrade to v1.34"))
         .isPresent()) {
       site.stopover = Site.VERSIONS.get(1);
     } else if (site.stopover != null && site.runs(site.stopover)) {
@@ -200,7 +200,7 @@ final class Story {
   private boolean deleteStrayNodes() throws IOException {
     for (ObjectNode order : site.api().list(OPERATIONS, "CredentialRotation", NAMESPACE).items()) {
       String message = OperationObjects.describe(order);
-      if (message.contains("delete each Node whose host is gone")) {
+      if (message.contains("delete each Node whose instance is gone")) {
         ApiClient workload = site.workload();
         for (ObjectNode node : workload.list("v1", "Node", "").items()) {
           String name = node.at("/metadata/name").asText();

@@ -52,7 +52,7 @@ class UndoUpgradeTest {
   private static void upgradeAndUndo(Site site, Reader reader) throws Exception {
     site.create();
     site.cluster().awaitReady(1, site.allWorkers());
-    assertThat(clusterctl(site, 1, "upgrade undo shop")).contains("no such verified snapshot");
+    assertThat(clusterctl(site, 1, "upgrade undo shop")).contains("no matching verified snapshot");
     upgradeBehindABrokenStore(site);
     ApiClient workload =
         ApiClient.of(
@@ -129,7 +129,7 @@ class UndoUpgradeTest {
 
     String option = refusal.substring(refusal.indexOf("--snapshot")).strip();
     assertThat(clusterctl(site, 0, "upgrade undo shop --dry-run " + option))
-        .contains("goes back to " + Site.VERSIONS.get(0));
+        .contains("will be rolled back to " + Site.VERSIONS.get(0));
   }
 
   private static void write(ApiClient workload, String name) {

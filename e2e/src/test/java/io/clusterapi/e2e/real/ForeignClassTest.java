@@ -175,7 +175,7 @@ class ForeignClassTest {
     eventually(
         () ->
             assertThat(readCondition("TopologyReconciled").path("message").asText())
-                .contains("the host cluster refuses it: spec.template.spec.image"));
+                .contains("the host cluster rejected the request: spec.template.spec.image"));
     assertThat(kubectl("get", "toyclusters,toycontrolplanes,machinedeployments", "-o", "name"))
         .isEmpty();
 

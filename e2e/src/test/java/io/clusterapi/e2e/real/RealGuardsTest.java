@@ -97,7 +97,7 @@ class RealGuardsTest {
     cluster.clusterctl(0, "move --remove-from-source --to-directory " + exports.resolve("lost"));
 
     assertThat(cluster.clusterctl(0, "move --from-directory " + exports.resolve("backup")))
-        .contains("DeletionRequest default/demo-", "arrives held");
+        .contains("DeletionRequest default/demo-", "will be held in the target");
 
     Instant overdue = Instant.parse(readRequest().at("/status/deleteAt").asText()).plusSeconds(30);
     cluster.until("the request is overdue", () -> Instant.now().isAfter(overdue));

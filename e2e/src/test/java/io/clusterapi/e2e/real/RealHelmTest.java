@@ -168,7 +168,7 @@ class RealHelmTest {
         .hasMessageContaining("no use for [hidden]");
     assertThatThrownBy(() -> deploy("4.0.0", "")).hasMessageContaining("384 MiB");
     helm = new HelmProcess(helm.folders(), 384, Duration.ofSeconds(3));
-    assertThatThrownBy(() -> deploy("5.0.0", "")).hasMessageContaining("3 s of computing");
+    assertThatThrownBy(() -> deploy("5.0.0", "")).hasMessageContaining("3 s of CPU time");
   }
 
   private static ChartInputs inputs(String values) {

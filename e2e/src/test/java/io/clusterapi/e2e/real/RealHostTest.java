@@ -413,7 +413,7 @@ class RealHostTest {
 
     assertThat(host.ok("get", "namespace", "aws")).contains("Terminating");
     assertThat(host.run("get", "awsclusters", "-v=6").output())
-        .contains("does not answer; check that it runs")
+        .contains("does not answer; check that it is running")
         .doesNotContain("Retry-After");
   }
 

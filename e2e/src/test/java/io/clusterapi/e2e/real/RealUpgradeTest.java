@@ -104,7 +104,7 @@ class RealUpgradeTest {
           } finally {
             upgrade.destroyForcibly().waitFor();
           }
-          assertThat(clusterctl("upgrade apply")).contains("An earlier upgrade has not ended.");
+          assertThat(clusterctl("upgrade apply")).contains("An earlier upgrade has not finished.");
         });
     assertThat(listImages())
         .hasSameSizeAs(SERVICES)

@@ -81,7 +81,7 @@ record ToolCases(RealApiServer host, Path folder) {
           () ->
               assertThat(read("cluster/shop", ".status.conditions"))
                   .contains(
-                      "the extension on-beforeclusterupgrade.gate holds the Cluster: no backup yet"));
+                      "the extension on-beforeclusterupgrade.gate is blocking the Cluster: no backup yet"));
       assertThat(read("kubeadmcontrolplanes", ".items[*].spec.version")).isEqualTo("v1.34.6");
 
       extension.on("BeforeClusterUpgrade", (request, answer) -> {});

@@ -109,8 +109,8 @@ class ServiceHealthTest {
     sealWith(key, "locked");
 
     assertThatThrownBy(() -> stack.api().list("v1", "Secret", "default"))
-        .hasMessageContainingAll("capi.secrets.key-file", "further line");
-    awaitTrouble(SERVICE, "Add the key that sealed them as a further line");
+        .hasMessageContainingAll("capi.secrets.key-file", "another line");
+    awaitTrouble(SERVICE, "Add the key that encrypted them as another line");
 
     StateFolder.writePrivately(keys, Files.readString(keys).strip() + "\n" + key);
     await()

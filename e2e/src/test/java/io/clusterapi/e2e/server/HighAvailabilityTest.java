@@ -171,7 +171,7 @@ class HighAvailabilityTest {
   }
 
   private void removeTheSecond() throws Exception {
-    assertThat(one.root().fail("capi server remove " + two.address())).contains("still runs");
+    assertThat(one.root().fail("capi server remove " + two.address())).contains("is still running");
     List<Step> steps = Page.read(PAGE).steps("Remove a server");
     follow(two, steps.subList(0, 1));
     follow(one, steps.subList(1, 2));

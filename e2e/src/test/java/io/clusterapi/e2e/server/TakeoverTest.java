@@ -42,7 +42,8 @@ class TakeoverTest {
     // The second start has the class-data archives.
     admin.run("package/bin/capi down; package/bin/capi up --detach");
     long launcher = idleMegabytes(server, "admin");
-    assertThat(admin.fail("sudo package/bin/capi install --from package")).contains("still runs");
+    assertThat(admin.fail("sudo package/bin/capi install --from package"))
+        .contains("is still running");
     admin.run("package/bin/capi status; package/bin/capi down");
 
     admin.run("umask 077; sudo package/bin/capi install --from package");

@@ -53,7 +53,9 @@ class FleetSafetyTest {
             () -> user.patch(CORE, "Cluster", "shop", "metadata: {labels: " + PROTECTED + "}"))
         .hasMessageContaining("use the annotation");
     clusterctl(0, "delete cluster shop --after 1410m");
-    await().atMost(Settings.patience()).until(() -> served().toString().contains("deletes it at"));
+    await()
+        .atMost(Settings.patience())
+        .until(() -> served().toString().contains("will delete the cluster at"));
 
     String unsafe = clusterctl(4, "get safety -A");
     assertThat(unsafe.lines()).allMatch(line -> line.length() <= 100);
@@ -79,7 +81,7 @@ class FleetSafetyTest {
     assertThat(clusterctl(4, "get safety --max-backup-age 1h")).contains("No backup is scheduled");
     assertThat(served().at("/planeBackup/message").asText()).contains("No backup is scheduled");
     clusterctl(3, "get safety -l tier=staging");
-    assertThat(clusterctl(4, "get safety --min-certificate-life 9000h")).contains("ends at");
+    assertThat(clusterctl(4, "get safety --min-certificate-life 9000h")).contains("expires at");
 
     theReportShowsAStrangerNothing(folder);
     stack.local().kill(Component.CONTROL_PLANE);

@@ -49,7 +49,7 @@ class RestoreSafetyTest {
     String machine = nameOf(cluster.controlPlaneMachines().get(0));
 
     new RawApi(stack.local()).forceDelete(TEMPLATE, NAMESPACE, "well-control-plane");
-    assertThat(restore(cluster, 1, "")).contains("Wanted AWSMachineTemplate well-control-plane");
+    assertThat(restore(cluster, 1, "")).contains("Expected AWSMachineTemplate well-control-plane");
     putTemplate("well-control-plane", "ami: {id: ami-gone}");
     assertThat(restore(cluster, 1, "")).contains("MachineCannotStart", "ami-gone");
     new RawApi(stack.local()).forceDelete(TEMPLATE, NAMESPACE, "well-control-plane");
@@ -115,7 +115,7 @@ class RestoreSafetyTest {
         .untilAsserted(
             () ->
                 assertThat(newestRestore(cluster).path("status").toString())
-                    .contains("Booting", "template lost-control-plane, found none"));
+                    .contains("Booting", "template lost-control-plane, because it does not exist"));
     putTemplate("other", "");
     ObjectNode patch = Mapper.json().createObjectNode();
     patch.withObject("/spec/machineTemplate/spec/infrastructureRef").put("name", "other");

@@ -112,7 +112,7 @@ class ScheduledBackupTest {
             folder.resolve("viewer"), drill.clusterctl(0, "get account ci --role view -n default"));
     assertThat(Commands.clusterctl(viewer, 4, "get safety -n default"))
         .contains("shop")
-        .doesNotContain("Management plane", "Not read");
+        .doesNotContain("Management plane", "Could not be read");
     assertThat(Commands.clusterctl(viewer, 4, "get safety -n default --max-backup-age 1h"))
         .contains("last good backup is unknown")
         .doesNotContain(".capi");

@@ -53,9 +53,9 @@ class NetworkPluginTest {
   @Test
   void aClusterWaitsForItsPluginAndThenUpgradesAndLeavesNothing() throws Exception {
     List<TestCluster> clusters = CLOUDS.stream().map(NetworkPluginTest::create).toList();
-    clusters.forEach(cluster -> awaitAnswer(cluster, "waits for a network plug-in on its Node"));
+    clusters.forEach(cluster -> awaitAnswer(cluster, "waits for a CNI plugin on its Node"));
     for (TestCluster cluster : clusters) {
-      awaitAnswer(cluster, "Problem: No network plug-in runs in the cluster");
+      awaitAnswer(cluster, "Problem: No CNI plugin is running in the cluster");
       assertThat(describe(cluster))
           .contains("cni plugin not initialized", "apply -f network-plugin.yaml");
       assertThat(cluster.cluster().orElseThrow().at("/status/conditions"))
@@ -79,7 +79,7 @@ class NetworkPluginTest {
       String upgrade =
           "upgrade cluster %s -n %s --yes --to %s".formatted(cluster.name(), NAMESPACE, NEW);
       assertThat(Commands.clusterctl(stack.local().kubeconfig(), 0, upgrade))
-          .doesNotContain("No network plug-in");
+          .doesNotContain("No CNI plugin");
       assertThat(cluster.awaitReady(1, 1).machines())
           .extracting(machine -> machine.at("/status/nodeInfo/kubeletVersion").asText())
           .containsExactly(NEW, NEW);

@@ -129,7 +129,8 @@ class WaitingTest {
 
     sees(Cause.GateUnknown, SOON, true);
     assertThat(joined(status()))
-        .contains("Warning: spec.gates names the condition Ready", "a gate: Ready is missing");
+        .contains(
+            "Warning: spec.gates names the condition Ready", "a health gate: Ready is missing");
     patch("RolloutPolicy", "fleet", "{spec: {gates: [{type: Remediating}]}}");
     sees(Cause.GateClosed, SOON, true);
     patch("RolloutPolicy", "fleet", "{spec: {gates: null}}");
@@ -191,7 +192,7 @@ class WaitingTest {
     String deletion = run(1, "delete cluster demo --timeout=60");
     assertThat(deletion.split("error:"))
         .hasSize(2)
-        .allMatch(part -> part.contains("A hook holds the deletion of Machine"));
+        .allMatch(part -> part.contains("A hook is blocking the deletion of Machine"));
     follow(ask(), 0);
     cluster.awaitGone();
     assertThat(ask()).isEmpty();

@@ -49,7 +49,9 @@ public final class ReloadedFiles<T> implements Supplier<T> {
     public String plainWords() {
       return "the file of %s cannot be used (%s)"
           .formatted(
-              key, PlainWords.known(getCause()).orElse("its content is invalid; see the log for details"));
+              key,
+              PlainWords.known(getCause())
+                  .orElse("its content is invalid; see the log for details"));
     }
   }
 
@@ -122,7 +124,7 @@ public final class ReloadedFiles<T> implements Supplier<T> {
                 new HealthIndicator.Trouble(
                     key,
                     ("The service still uses the previous content, because %s. Fix the"
-                        + " file before a restart.")
+                            + " file before a restart.")
                         .formatted(why.plainWords())));
   }
 

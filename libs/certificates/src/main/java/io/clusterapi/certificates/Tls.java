@@ -63,7 +63,8 @@ public final class Tls {
       factory.init(store, NO_PASSWORD);
       return factory.getKeyManagers();
     } catch (GeneralSecurityException | IOException e) {
-      throw new PkiException("the certificates do not form a chain: each must be signed by the next");
+      throw new PkiException(
+          "the certificates do not form a chain: each must be signed by the next");
     }
   }
 

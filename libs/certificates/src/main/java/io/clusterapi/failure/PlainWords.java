@@ -97,7 +97,9 @@ public final class PlainWords {
               "TLS failed: the server does not speak TLS",
               TLS,
               "not an ssl/tls record|unsupported or unrecognized ssl"),
-          cause("the host name cannot be resolved", "UnknownHostException UnresolvedAddressException"),
+          cause(
+              "the host name cannot be resolved",
+              "UnknownHostException UnresolvedAddressException"),
           cause("there is no route to the host", "NoRouteToHostException"),
           cause("there is no route to the host", TRANSPORT, "no route to host|is unreachable"),
           cause(

@@ -40,7 +40,7 @@ public record MirrorSettings(
       throw new WrongSetting(
           REGISTRY
               + ": expected http://HOST:PORT/PATH or https://HOST:PORT/PATH, without a"
-                    + " user name or query");
+              + " user name or query");
     }
     Optional<String> username = settings.apply(USERNAME);
     Optional<Path> password = settings.apply(PASSWORD_FILE).map(Path::of);

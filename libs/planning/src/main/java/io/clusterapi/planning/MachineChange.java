@@ -28,7 +28,7 @@ public record MachineChange(Action action, String name, int count, String reason
 
   /** The reason for scaling. */
   public static String describeScaling(int existing, int wanted) {
-    return "%d %s, %d wanted"
+    return "%d %s, %d desired"
         .formatted(existing, existing == 1 ? "Machine exists" : "Machines exist", wanted);
   }
 }

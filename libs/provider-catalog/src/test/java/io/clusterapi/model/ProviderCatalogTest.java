@@ -93,7 +93,7 @@ class ProviderCatalogTest {
 
     assertThat(new ObjectMapper().readValue(json, Services.class)).isEqualTo(services);
     assertThat(new ObjectMapper().writeValueAsString(services)).isEqualTo(json);
-    assertThatThrownBy(() -> Owner.valueOf("MOON")).hasMessageContaining("no service MOON");
+    assertThatThrownBy(() -> Owner.valueOf("MOON")).hasMessageContaining("unknown service MOON");
   }
 
   @Test

@@ -391,9 +391,9 @@ public class ServiceClient {
           .failure(
               new Failure(
                   Problem.Refused,
-                  target +
-                      ": services never access ServiceAccounts or RBAC objects; correct the"
-                          + " reference",
+                  target
+                      + ": services never access ServiceAccounts or RBAC objects; correct the"
+                      + " reference",
                   null));
     }
     return Uni.createFrom()
@@ -441,9 +441,8 @@ public class ServiceClient {
           : Mapper.json().createObjectNode();
     } catch (IOException e) {
       // The parser's message quotes the answer, which may be a Secret.
-      throw new Failure(Problem.OwnerFailed,
-          "the response of the service that owns it is not JSON",
-          null);
+      throw new Failure(
+          Problem.OwnerFailed, "the response of the service that owns it is not JSON", null);
     }
   }
 

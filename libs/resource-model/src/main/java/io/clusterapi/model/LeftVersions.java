@@ -65,7 +65,7 @@ public record LeftVersions(SortedSet<String> apiVersions, boolean helm) {
       if (matches.isEmpty() && !entry.isEmpty()) {
         throw new IllegalArgumentException(
             ("%s: cannot leave \"%s\" to the host cluster; choose from %s, with or without the"
-                + " version")
+                    + " version")
                 .formatted(KEY, entry, String.join(", ", leavable())));
       }
       left.addAll(matches);

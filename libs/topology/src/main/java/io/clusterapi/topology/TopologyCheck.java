@@ -177,7 +177,7 @@ public final class TopologyCheck {
     }
     return Optional.of(
         ("cannot be upgraded from %s by more than one minor version; upgrade one minor version at a"
-            + " time, or list the versions in spec.kubernetesVersions of the ClusterClass")
+                + " time, or list the versions in spec.kubernetesVersions of the ClusterClass")
             .formatted(stored));
   }
 

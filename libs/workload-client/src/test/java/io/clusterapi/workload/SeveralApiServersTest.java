@@ -172,7 +172,7 @@ class SeveralApiServersTest {
     EtcdIdentity other = new TestAuthority("other").issue(NAME);
     try (WorkloadConnection connection = connect(SECOND, other, "kubernetes")) {
       assertThatThrownBy(() -> connection.nodes().list())
-          .hasMessageContaining("not signed by a trusted authority");
+          .hasMessageContaining("not signed by a trusted CA");
     }
   }
 

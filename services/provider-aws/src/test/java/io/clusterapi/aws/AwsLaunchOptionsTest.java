@@ -239,7 +239,8 @@ class AwsLaunchOptionsTest extends OnSimulator<AwsFixture> {
     edge.getSpec().network.vpc.emptyRoutesDefaultVPCSecurityGroup = true;
     untilSaid(
         run(edge, AwsFixture.template()),
-        "emptyRoutesDefaultVPCSecurityGroup: the existing VPC vpc-0123456789abcdef0");
+        "emptyRoutesDefaultVPCSecurityGroup: the provider does not modify the existing VPC"
+            + " vpc-0123456789abcdef0");
     assertThat(live()).isEmpty();
   }
 

@@ -78,7 +78,8 @@ class AwsPermissionsTest extends OnSimulator<AwsFixture> {
     AWSCluster cluster = AwsFixture.oneZone();
     cluster.getSpec().region = "example.invalid/";
 
-    untilSaid(run(cluster, AwsFixture.template()), "spec.region", "which is not a valid region name");
+    untilSaid(
+        run(cluster, AwsFixture.template()), "spec.region", "which is not a valid region name");
 
     assertThat(cloud.simulator().faults().calls()).isEmpty();
   }

@@ -145,7 +145,8 @@ class AwsSecondBalancerTest extends OnSimulator<AwsFixture> {
   void theDefaultNameOfTheFirstIsRefused() {
     start(NLB, "{name: default-demo-apiserver}");
 
-    untilSaid(run, "spec.secondaryControlPlaneLoadBalancer.name: the primary load balancer already has");
+    untilSaid(
+        run, "spec.secondaryControlPlaneLoadBalancer.name: the primary load balancer already has");
     assertThat(run.clusterParts()).isEmpty();
   }
 

@@ -68,7 +68,7 @@ AzureMachineTemplate | allocatePublicIP: true | Microsoft.Network/publicIPAddres
   void runningMachinesUseUpTheQuotaWhichSpotMachinesDoNotNeed() {
     run(fixture.declared().toArray(HasMetadata[]::new)).create();
     limit("cores", 7);
-    assertFailed(check(), "MachineDeployment spec.replicas", "leaves 3");
+    assertFailed(check(), "MachineDeployment spec.replicas", "has only 3 left");
     assertThat(check("AzureMachineTemplate", "spotVMOptions: {}")).isEmpty();
   }
 

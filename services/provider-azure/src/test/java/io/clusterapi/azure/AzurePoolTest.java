@@ -94,7 +94,8 @@ class AzurePoolTest extends PoolContract<AzureFixture> {
     pool.untilRunning(2);
 
     pool.edit(AzureMachinePool.class, next -> next.getSpec().template.vmSize = "Standard_None");
-    pool.untilSaid("spec.template.vmSize Standard_None: the region westeurope does not offer this VM size");
+    pool.untilSaid(
+        "spec.template.vmSize Standard_None: the region westeurope does not offer this VM size");
     pool.release(pool.ids().get(0));
 
     pool.edit(AzureMachinePool.class, next -> next.getSpec().template.vmSize = "Standard_D2s_v3");

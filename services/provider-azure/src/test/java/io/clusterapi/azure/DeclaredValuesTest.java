@@ -87,7 +87,7 @@ class DeclaredValuesTest extends OnSimulator<AzureFixture> {
     run.create();
     run.edit(run.machineObject("cp-0"), next -> Marks.annotate(next, Marks.FAILURE_DOMAIN, "1"));
 
-    untilSaid(run, "its host runs in no zone");
+    untilSaid(run, "its instance runs in no zone");
     assertThat(run.complaints()).hasSize(1);
     assertThat(run.machineParts("cp-0").get("availability-set").ready()).isTrue();
   }

@@ -67,7 +67,10 @@ class NewSubscriptionTest extends OnSimulator<AzureFixture> {
   void aForbiddenSizeIsNamed() {
     ProviderRun run = provisioned(declared("Standard_E2s_v3"));
     run.provision("worker-0", false, "");
-    untilSaid(run, "spec.vmSize Standard_E2s_v3", "the subscription may not use this VM size in westeurope");
+    untilSaid(
+        run,
+        "spec.vmSize Standard_E2s_v3",
+        "the subscription may not use this VM size in westeurope");
 
     run.provision("worker-1", false, "3");
     assertThat(run.machines()).contains("worker-1");

@@ -323,7 +323,7 @@ class FailureDomainsTest extends OnSimulator<VSphereFixture> {
     fixture.replaceDrivers(
         driver -> driver.kind().equals(PartKinds.VCENTER) ? new AnotherVCenter() : driver);
     run.restart();
-    untilSaid(run, "its host runs on vCenter second.example.internal");
+    untilSaid(run, "its instance runs on vCenter second.example.internal");
     run.provision("w-0", false, "zone-a");
     untilSaid(run, "spec.server is second.example.internal", "zone-a", "vcenter.example.internal");
     assertThat(made("virtual-machine")).isEqualTo(1);

@@ -80,8 +80,10 @@ class StoragePolicyTest extends OnSimulator<VSphereFixture> {
 
   @Test
   void aNonCompliantOrMissingObjectIsNamed() {
-    untilSaid(asked("gold", "datastore-1"), "datastore-1 is not compatible with storage policy gold");
-    untilSaid(asked("platinum", null), "no datastore of the compute cluster is compatible with platinum");
+    untilSaid(
+        asked("gold", "datastore-1"), "datastore-1 is not compatible with storage policy gold");
+    untilSaid(
+        asked("platinum", null), "no datastore of the compute cluster is compatible with platinum");
     untilSaid(
         asked("bronze", null),
         "storage policy bronze does not exist",

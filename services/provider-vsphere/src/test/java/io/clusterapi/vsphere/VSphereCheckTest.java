@@ -95,7 +95,7 @@ Network.Assign on Network | network.devices[0].networkName
             "NoPermission",
             null,
             null));
-    assertUnknown(check(), Subjects.RIGHTS, "Not checked", "may not ask");
+    assertUnknown(check(), Subjects.RIGHTS, "Not checked", "lack permission");
   }
 
   @Test

@@ -124,7 +124,8 @@ final class AccessOptions {
             .orElseThrow(
                 () ->
                     new Failure(
-                        "--duration is " + duration + ".", "Specify a duration such as 30m or 8h."));
+                        "--duration is " + duration + ".",
+                        "Specify a duration such as 30m or 8h."));
     return new AccessRequest(
         management.namespace(management.read(terminal)),
         cluster,

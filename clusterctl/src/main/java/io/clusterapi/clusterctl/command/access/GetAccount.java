@@ -73,8 +73,7 @@ final class GetAccount implements Runnable {
           "--duration is %d seconds.".formatted(seconds), "Specify a duration from 10m to 366d.");
     }
     if (server != null && !("https".equals(server.getScheme()) && server.getHost() != null)) {
-      throw new Failure(
-          "--server is " + server + ".", "Specify a URL such as https://HOST:PORT.");
+      throw new Failure("--server is " + server + ".", "Specify a URL such as https://HOST:PORT.");
     }
     ProgramAccount.Format format =
         Stream.of(ProgramAccount.Format.values())

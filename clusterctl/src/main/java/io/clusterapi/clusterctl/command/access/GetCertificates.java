@@ -93,9 +93,9 @@ final class GetCertificates implements Runnable {
           "These certificates expire within " + within.words() + ".",
           entries.get(0).end().isBefore(now)
               ? "A cluster cannot renew certificates that have already expired: follow"
-                    + " \"Recover an expired cluster\" in docs/guide/certificates.md."
+                  + " \"Recover an expired cluster\" in docs/guide/certificates.md."
               : "Renew a Machine's certificates with clusterctl rollout restart, and a CA with"
-                    + " clusterctl rotate cluster.");
+                  + " clusterctl rotate cluster.");
     }
   }
 }

@@ -162,7 +162,9 @@ final class RotateCluster implements Runnable {
             .formatted(client.cluster(), client.namespace());
     return switch (rotation.at("/status/phase").asText()) {
       case CredentialRotationSpec.TRUST ->
-          "PhaseReached: The Cluster trusts both the old and the new credentials. " + next + "switch";
+          "PhaseReached: The Cluster trusts both the old and the new credentials. "
+              + next
+              + "switch";
       case CredentialRotationSpec.SWITCH ->
           "PhaseReached: The Cluster signs with the new keys, and still trusts the old ones. "
               + next

@@ -83,7 +83,8 @@ public final class DeleteCluster implements Runnable {
   @Override
   public void run() {
     if (cancel && (dryRun || after != null)) {
-      throw new Failure("--cancel cannot be combined with --after or --dry-run.", "Use --cancel alone.");
+      throw new Failure(
+          "--cancel cannot be combined with --after or --dry-run.", "Use --cancel alone.");
     }
     ApiClient api = management.connect(terminal);
     String namespace = management.namespace(api);

@@ -41,7 +41,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "cluster",
     description =
-        "Shows what a cluster consists of and what is wrong where. Exits with 3 when it is not"
+        "Shows a cluster's objects and their problems. Exits with 3 if the cluster is not"
             + " available.",
     footer = {
       "",
@@ -70,8 +70,8 @@ final class DescribeCluster implements Callable<Integer> {
       paramLabel = "KIND[/NAME],...",
       defaultValue = "",
       description =
-          "Objects whose conditions are all shown; all for every object, a ! at the end for only"
-              + " those that say something.")
+          "Shows the conditions of these kinds or objects, or of all. Append ! to show only"
+              + " the conditions that report something.")
   private String showConditions;
 
   @Option(names = "--show-machinesets", description = "Shows MachineSets.")
@@ -85,7 +85,7 @@ final class DescribeCluster implements Callable<Integer> {
 
   @Option(
       names = "--echo",
-      description = "Shows infrastructure and bootstrap of machines also when they are fine.")
+      description = "Also shows the infrastructure and bootstrap objects of healthy Machines.")
   private boolean echo;
 
   @Option(
@@ -102,25 +102,26 @@ final class DescribeCluster implements Callable<Integer> {
       paramLabel = "true|false",
       arity = "0..1",
       fallbackValue = "true",
-      description = "Colours; by default on a terminal unless NO_COLOR is set.")
+      description = "Uses colors. Default: on a terminal, unless NO_COLOR is set.")
   private Boolean color;
 
   @Option(
       names = {"-w", "--watch"},
-      description = "Keeps showing the cluster as it changes, until it is gone or Ctrl-C.")
+      description = "Follows the cluster until it is deleted or you press Ctrl-C.")
   private boolean watch;
 
   @Option(
       names = {"-o", "--output"},
       paramLabel = "json|yaml",
       defaultValue = "",
-      description = "Prints the tree as data.")
+      description = "Prints the tree as JSON or YAML.")
   private String output;
 
   @Option(
       names = "--explain",
       paramLabel = "[KIND/]FIELD",
-      description = "Tells where a value comes from: cluster, class, template, patch or variable.")
+      description =
+          "Shows where a field's value comes from: cluster, class, template, patch or variable.")
   private String explain;
 
   DescribeCluster(Terminal terminal) {
@@ -140,11 +141,14 @@ final class DescribeCluster implements Callable<Integer> {
           "Use -o json or -o yaml, or omit it for the tree.");
     }
     if (explain != null && (watch || !output.isEmpty())) {
-      throw new Failure("--explain cannot be combined with --watch or --output.", "Omit --watch and --output.");
+      throw new Failure(
+          "--explain cannot be combined with --watch or --output.", "Omit --watch and --output.");
     }
     history.check();
     if (history.isUsed() && (watch || explain != null)) {
-      throw new Failure("--at and --history cannot be combined with --watch or --explain.", "Omit --watch and --explain.");
+      throw new Failure(
+          "--at and --history cannot be combined with --watch or --explain.",
+          "Omit --watch and --explain.");
     }
     ApiClient api = management.connect(terminal);
     String namespace = management.namespace(api);

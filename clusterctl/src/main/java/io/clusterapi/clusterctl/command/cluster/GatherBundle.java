@@ -19,8 +19,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "support-bundle",
     description =
-        "Gathers one archive that tells what is wrong with a cluster or the management plane. It"
-            + " holds no secret, and only what you may read.",
+        "Creates an archive for troubleshooting a cluster or the management plane. It contains"
+            + " no secrets, and only what you have permission to read.",
     footer = {
       "",
       "Examples:",
@@ -46,8 +46,8 @@ public final class GatherBundle implements Runnable {
       paramLabel = "NAME",
       defaultValue = "",
       description =
-          "Namespace. Default: that of the context; without CLUSTER, all namespaces if you may"
-              + " read them.")
+          "Default: the namespace of the current context; without CLUSTER, all namespaces if you"
+              + " have permission to read them.")
   private String namespace;
 
   @Option(
@@ -61,7 +61,7 @@ public final class GatherBundle implements Runnable {
       paramLabel = "NUMBER",
       defaultValue = "20",
       description =
-          "Without CLUSTER: how many clusters get their objects and history, those in trouble"
+          "Without CLUSTER: how many clusters to include in detail, the unhealthy ones"
               + " first. Default: 20.")
   private int mostClusters;
 

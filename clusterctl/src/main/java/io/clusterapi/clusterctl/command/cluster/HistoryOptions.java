@@ -13,31 +13,31 @@ final class HistoryOptions {
   @Option(
       names = "--at",
       paramLabel = "TIME",
-      description = "Shows a past moment: a time in RFC 3339, or a duration ago such as 1h30m.")
+      description = "Shows the cluster at a past time: an RFC 3339 time, or an age such as 1h30m.")
   String at;
 
   @Option(
       names = "--history",
-      description = "Prints the timeline: acts, their reasons and users, and changed fields.")
+      description = "Prints the history: actions, their reasons and users, and changed fields.")
   boolean timeline;
 
   @Option(
       names = "--level",
       paramLabel = "request|act|status",
       description =
-          "With --history: users' requests, also controllers' acts, or every change. Default: act.")
+          "With --history: only users' requests, also controllers' actions, or every change. Default: act.")
   private String level;
 
   @Option(
       names = "--limit",
       paramLabel = "COUNT",
-      description = "With --history: how many of the newest entries. Default: 100.")
+      description = "With --history: the maximum number of entries. Default: 100.")
   private Integer limit;
 
   @Option(
       names = "--uid",
       paramLabel = "UID",
-      description = "With --history: an earlier cluster of the same name.")
+      description = "With --history: the UID of an earlier cluster with the same name.")
   private String uid;
 
   boolean isUsed() {

@@ -88,7 +88,8 @@ record PlannedDeletion(ApiClient api, PrintWriter out, String namespace, String 
         "Cancel it with clusterctl delete cluster %s -n %s --cancel".formatted(name, namespace);
     if (!findRequests(cluster).isEmpty() || !api.create(request)) {
       throw new Failure(
-          "The deletion of cluster %s/%s has already been requested.".formatted(namespace, name), advice);
+          "The deletion of cluster %s/%s has already been requested.".formatted(namespace, name),
+          advice);
     }
     out.printf("Cluster %s/%s will be deleted in %s.%n", namespace, name, gracePeriod);
     if (Protection.isOn(cluster)) {

@@ -49,7 +49,7 @@ final class ValidateCluster implements Callable<Integer> {
   @Option(
       names = {"-o", "--output"},
       paramLabel = "json|yaml",
-      description = "Prints the results as data.")
+      description = "Prints the results as JSON or YAML.")
   private Format output;
 
   @Option(

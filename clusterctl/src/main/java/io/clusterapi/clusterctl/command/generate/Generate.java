@@ -7,7 +7,7 @@ import picocli.CommandLine.Spec;
 /** {@code generate}. */
 @Command(
     name = "generate",
-    description = "Makes manifests from templates.",
+    description = "Generates manifests from templates.",
     subcommands = {
       GenerateCluster.class,
       GeneratePolicy.class,

@@ -28,10 +28,10 @@ import picocli.CommandLine.Parameters;
 /** {@code generate cluster}: works without a management API. */
 @Command(
     name = "cluster",
-    description = "Prints the manifest of a cluster, made from a template.",
+    description = "Generates the manifest of a cluster from a template.",
     footer = {
       "",
-      "Examples, from the folder of the project:",
+      "Examples, from the project's directory:",
       "  clusterctl generate cluster demo --list-variables",
       "  clusterctl generate cluster demo --env examples/aws.env > demo.yaml",
       "  clusterctl generate cluster demo --env examples/aws.env \\",
@@ -47,7 +47,7 @@ final class GenerateCluster implements Runnable {
       names = {"-n", "--target-namespace"},
       paramLabel = "NAME",
       description =
-          "Namespace of all objects. Default: that of the kubeconfig's context, else default.")
+          "Namespace of all objects. Default: the namespace of the current context, or \"default\".")
   private String namespace;
 
   @Option(
@@ -62,7 +62,7 @@ final class GenerateCluster implements Runnable {
       paramLabel = "NAME",
       defaultValue = "",
       description =
-          "complete for a cluster with network, cloud controller and storage; topology for a cluster of a ClusterClass; complete-topology for both; on AWS and Azure, machinepool for workers in a pool. A provider's guide names its further flavors. Default: a plain cluster.")
+          "Variant of the template. complete adds a CNI plugin, a cloud controller manager and a CSI driver; topology uses a ClusterClass; complete-topology does both; machinepool (AWS and Azure) puts the workers in a MachinePool. Each provider's guide lists its other flavors. Default: a cluster without add-ons.")
   private String flavor;
 
   @Option(
@@ -74,8 +74,7 @@ final class GenerateCluster implements Runnable {
   @Option(
       names = "--kubernetes-version",
       paramLabel = "VERSION",
-      description =
-          "For example v1.35.3. Default: $KUBERNETES_VERSION, else what the template says.")
+      description = "For example v1.35.3. Default: $KUBERNETES_VERSION, or the template's default.")
   private String kubernetesVersion;
 
   @Option(
@@ -93,7 +92,8 @@ final class GenerateCluster implements Runnable {
   @Option(
       names = "--env",
       paramLabel = "FILE",
-      description = "KEY=VALUE lines for the template's variables; the environment wins.")
+      description =
+          "KEY=VALUE lines for the template's variables; environment variables override them.")
   private Path envFile;
 
   @Option(names = "--list-variables", description = "Prints the variables of the template instead.")
@@ -108,13 +108,13 @@ final class GenerateCluster implements Runnable {
   @Option(
       names = "--kubeconfig",
       paramLabel = "FILE",
-      description = "Kubeconfig whose context names the namespace.")
+      description = "Kubeconfig whose context provides the default namespace.")
   private Path kubeconfig;
 
   @Option(
       names = "--kubeconfig-context",
       paramLabel = "NAME",
-      description = "Context of the kubeconfig. Default: its current one.")
+      description = "Context of the kubeconfig. Default: the current context.")
   private String context;
 
   GenerateCluster(Terminal terminal) {

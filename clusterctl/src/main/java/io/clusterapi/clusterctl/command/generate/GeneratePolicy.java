@@ -21,9 +21,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "policy",
     description = {
-      "Prints the rights that a provider needs: an IAM policy, an Azure role, or vSphere's"
+      "Prints the cloud permissions that a provider needs: an IAM policy, an Azure role, or vSphere's"
           + " privileges. Changes nothing.",
-      "Without -f and --features it leaves out only the rights to grant rights. Notes go to standard error."
+      "Without -f and --features, it includes all features except those that can grant permissions. Notes go to standard error."
     },
     footer = {
       "",
@@ -37,20 +37,20 @@ final class GeneratePolicy implements Runnable {
   @Option(
       names = {"-i", "--infrastructure"},
       paramLabel = "PROVIDER",
-      description = "The provider. Default: that of the objects in the files.")
+      description = "Infrastructure provider. Default: the provider of the objects in the files.")
   private String infrastructure;
 
   @Option(
       names = {"-f", "--file"},
       paramLabel = "FILE",
-      description = "Takes the features that these objects use; - reads standard input.")
+      description = "Includes the features that these manifests use; - reads standard input.")
   private List<String> files = new ArrayList<>();
 
   @Option(
       names = "--features",
       paramLabel = "NAME",
       split = ",",
-      description = "Takes these features, besides base and those of the files.")
+      description = "Includes these features, in addition to base and those that the files use.")
   private List<String> features = new ArrayList<>();
 
   @Option(names = "--list-features", description = "Prints the names of the features instead.")
@@ -58,7 +58,8 @@ final class GeneratePolicy implements Runnable {
 
   @Option(
       names = "--addons",
-      description = "Prints the rights of the cloud controller and the storage driver instead.")
+      description =
+          "Prints the permissions of the cloud controller manager and the CSI driver instead.")
   private boolean addons;
 
   GeneratePolicy(Terminal terminal) {
@@ -94,7 +95,10 @@ final class GeneratePolicy implements Runnable {
       terminal.out().println(policy.write(chosen, objects));
       policy.notes(chosen).forEach(note -> terminal.err().println("note: " + note));
       if (!addons && !descriptor.addonRights(objects).isEmpty()) {
-        terminal.err().println("note: The Helm charts need their own cloud permissions, which --addons prints.");
+        terminal
+            .err()
+            .println(
+                "note: The Helm charts need their own cloud permissions, which --addons prints.");
       }
     }
   }
@@ -131,7 +135,9 @@ final class GeneratePolicy implements Runnable {
     }
     if (found.size() > 1) {
       throw new Failure(
-          "The files contain objects of several providers: %s.".formatted(String.join(" and ", found)), choice());
+          "The files contain objects of several providers: %s."
+              .formatted(String.join(" and ", found)),
+          choice());
     }
     return found.get(0);
   }

@@ -60,8 +60,7 @@ final class GenerateProvider implements Runnable {
     ProviderOptions.Named named = install.providers();
     if (named.none()) {
       throw Text.failure(
-          "No provider is specified.",
-          "Use --core cluster-api, --infrastructure NAME, or both.");
+          "No provider is specified.", "Use --core cluster-api, --infrastructure NAME, or both.");
     }
     Set<String> services = new HashSet<>();
     named.infrastructure().forEach(provider -> services.add("provider-" + provider));

@@ -16,7 +16,8 @@ import picocli.CommandLine.Option;
 /** {@code generate yaml}: works without a management API. */
 @Command(
     name = "yaml",
-    description = "Prints any YAML with its variables filled in. Changes nothing.",
+    description =
+        "Substitutes the variables in a YAML file, and prints the result. Changes nothing.",
     footer = {
       "",
       "Example:",
@@ -29,13 +30,14 @@ final class GenerateYaml implements Runnable {
       names = "--from",
       paramLabel = "FILE",
       defaultValue = "-",
-      description = "The template. Default: -, standard input.")
+      description = "Template to read. Default: standard input.")
   private String from;
 
   @Option(
       names = "--env",
       paramLabel = "FILE",
-      description = "KEY=VALUE lines for the template's variables; the environment wins.")
+      description =
+          "KEY=VALUE lines for the template's variables; environment variables override them.")
   private Path envFile;
 
   @Option(names = "--list-variables", description = "Prints the variables of the template instead.")

@@ -150,7 +150,9 @@ public final class MoveCommand implements Runnable {
 
   private List<String> namespaces(ApiClient api) {
     List<String> namespaces = allNamespaces ? List.of() : List.of(management.namespace(api));
-    refuse(namespaces.contains(""), "--namespace is empty; specify a namespace, or use --all-namespaces");
+    refuse(
+        namespaces.contains(""),
+        "--namespace is empty; specify a namespace, or use --all-namespaces");
     return namespaces;
   }
 
@@ -180,7 +182,8 @@ public final class MoveCommand implements Runnable {
     Path path = resolve(given);
     refuse(
         !Files.exists(path),
-        "%s: %s does not exist; specify a kubeconfig or an existing directory".formatted(option, given));
+        "%s: %s does not exist; specify a kubeconfig or an existing directory"
+            .formatted(option, given));
     return Files.isDirectory(path)
         ? Upstream.in(path)
         : Upstream.at(connect(given, upstreamContext), archive.stepTimeout());

@@ -32,7 +32,7 @@ public final class OperationOptions {
       paramLabel = "SECONDS",
       converter = Seconds.class,
       defaultValue = "1800",
-      description = "How long to wait for one step. Default: 1800.")
+      description = "How long to wait for each step. Default: 1800 seconds.")
   private long timeoutSeconds;
 
   public OperationClient connect(Terminal terminal) {

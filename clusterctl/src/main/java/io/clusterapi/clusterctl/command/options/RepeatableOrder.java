@@ -35,7 +35,8 @@ public record RepeatableOrder(
     terminal
         .out()
         .printf(
-            "Created %s %s/%s. It continues even if this command exits.%n", kind, client.namespace(), name);
+            "Created %s %s/%s. It continues even if this command exits.%n",
+            kind, client.namespace(), name);
     return name;
   }
 

@@ -29,8 +29,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "check",
     description = {
-      "Asks the cloud whether the cluster in the files will work. Changes nothing.",
-      "Exit codes: 0 all passed, 1 something failed, 3 something is unknown."
+      "Checks a cluster's manifests against the cloud account. Changes nothing.",
+      "Exit codes: 0 all passed, 1 something failed, 3 something could not be checked."
     },
     footer = {
       "",
@@ -60,7 +60,7 @@ public final class Check implements Callable<Integer> {
   @Option(
       names = {"-o", "--output"},
       paramLabel = "json|yaml",
-      description = "Prints the findings as data.")
+      description = "Prints the findings as JSON or YAML.")
   private Format output;
 
   Check(Terminal terminal) {

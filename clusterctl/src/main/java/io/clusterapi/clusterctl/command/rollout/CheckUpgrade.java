@@ -87,7 +87,9 @@ public final class CheckUpgrade implements Callable<Integer> {
             .orElseThrow(() -> Management.noCluster(namespace, name));
     PreflightClient client = new PreflightClient(api, objects.cluster());
     if (!client.isServed()) {
-      throw new Failure("This release of the management plane does not support pre-flight checks.", "Upgrade it first.");
+      throw new Failure(
+          "This release of the management plane does not support pre-flight checks.",
+          "Upgrade it first.");
     }
     UpgradeCheckStatus status =
         client.run(
@@ -113,7 +115,10 @@ public final class CheckUpgrade implements Callable<Integer> {
       if (!images.isEmpty()) {
         throw refusal;
       }
-      terminal.err().println("warning: clusterctl upgrade cluster would reject this upgrade. " + refusal.text());
+      terminal
+          .err()
+          .println(
+              "warning: clusterctl upgrade cluster would reject this upgrade. " + refusal.text());
       UpgradeCheckSpec spec = new UpgradeCheckSpec();
       spec.version = request.to();
       spec.via = request.via();

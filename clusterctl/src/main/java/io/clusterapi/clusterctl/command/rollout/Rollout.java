@@ -87,7 +87,7 @@ public final class Rollout implements Runnable {
             target.label()
                 + (governed
                     ? " will be rolled out when its stage and maintenance windows allow it."
-                          + " See: clusterctl rollout status -n "
+                        + " See: clusterctl rollout status -n "
                         + target.namespace()
                     : " is being replaced."));
   }

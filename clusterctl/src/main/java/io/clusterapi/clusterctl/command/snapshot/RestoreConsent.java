@@ -40,7 +40,9 @@ final class RestoreConsent {
     if (originalUid == null) {
       out.println("  Workers keep running. Those that joined after the snapshot must be replaced.");
     } else {
-      out.printf("  It replaces the lost Cluster %s, and takes over its certificates and keys.%n", originalUid);
+      out.printf(
+          "  It replaces the lost Cluster %s, and takes over its certificates and keys.%n",
+          originalUid);
       out.println("  Its workers are deleted without a drain, and new ones join.");
     }
     if (allowRetiredKeys) {

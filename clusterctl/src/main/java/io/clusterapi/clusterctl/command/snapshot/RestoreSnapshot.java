@@ -187,8 +187,8 @@ final class RestoreSnapshot implements Runnable {
     if (!isAsked(running)) {
       throw new Failure(
           state,
-              "Add --take-over to replace it, or omit the options that differ from it to watch"
-                  + " its progress.");
+          "Add --take-over to replace it, or omit the options that differ from it to watch"
+              + " its progress.");
     }
     ObjectNode fields = running.objectNode();
     order.resume(
@@ -212,7 +212,8 @@ final class RestoreSnapshot implements Runnable {
         "%s will be restored from the snapshot %s.%n",
         MovingObjects.key(cluster), MovingObjects.name(snapshot));
     running.ifPresent(old -> out.printf("  It takes over from %s.%n", MovingObjects.key(old)));
-    out.println("  All its control-plane Machines will be deleted. Its API is down during the restore.");
+    out.println(
+        "  All its control-plane Machines will be deleted. Its API is down during the restore.");
     out.printf(
         "  All data written to etcd after %s (%s ago) will be lost.%n",
         taken, Ages.of(Duration.between(taken, terminal.clock().instant())));

@@ -136,7 +136,8 @@ public final class InstallOptions {
           Optional<String> wrong = Names.qualifiedName(key).or(() -> Names.labelValue(value));
           if (wrong.isPresent()) {
             throw Text.failure(
-                "--monitoring-label %s=%s is not a valid label: %s.".formatted(key, value, wrong.get()),
+                "--monitoring-label %s=%s is not a valid label: %s."
+                    .formatted(key, value, wrong.get()),
                 "Correct the option.");
           }
         });

@@ -104,7 +104,9 @@ final class ReleaseOptions {
   private static void checkVariable(String name, String value) {
     if (!VARIABLE.matcher(name).matches()) {
       throw Text.failure(
-          "--env names \"" + name + "\", which is either a setting or not a valid environment variable name.",
+          "--env names \""
+              + name
+              + "\", which is either a setting or not a valid environment variable name.",
           "Use a name such as HTTPS_PROXY. For a setting, use --set.");
     }
     refuseSecret("--env " + name, SECRET_VARIABLE.matcher(name).matches(), value);

@@ -42,7 +42,7 @@ public final class Republish implements Callable<Integer> {
       paramLabel = "SECONDS",
       converter = Seconds.class,
       defaultValue = "1800",
-      description = "How long to wait. Default: 1800.")
+      description = "How long to wait. Default: 1800 seconds.")
   private long timeoutSeconds;
 
   Republish(Terminal terminal) {
@@ -61,7 +61,8 @@ public final class Republish implements Callable<Integer> {
     while (!state.path("finished").asBoolean()) {
       if (Duration.ofNanos(System.nanoTime() - began).toSeconds() >= timeoutSeconds) {
         throw new Failure(
-            "The services have not finished after %d s, and are still republishing.".formatted(timeoutSeconds),
+            "The services have not finished after %d s, and are still republishing."
+                .formatted(timeoutSeconds),
             "Follow them with clusterctl republish --status.");
       }
       Thread.sleep(POLL.toMillis());

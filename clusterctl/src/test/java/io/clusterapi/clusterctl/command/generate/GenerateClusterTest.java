@@ -45,9 +45,9 @@ class GenerateClusterTest extends CommandTest {
     environment.put("KUBERNETES_VERSION", "v1.35.1");
 
     assertThat(run("generate", "cluster", "demo", "-i", provider)).as("%s", err).isZero();
-    assertThat(err.toString()).contains("network plug-in", "LoadBalancer", "StorageClass");
+    assertThat(err.toString()).contains("CNI plugin", "LoadBalancer", "StorageClass");
     assertThat(err.toString().lines()).allMatch(line -> line.startsWith("# "));
-    assertThat(out.toString()).doesNotContain("network plug-in");
+    assertThat(out.toString()).doesNotContain("CNI plugin");
   }
 
   @ParameterizedTest

@@ -227,7 +227,7 @@ class FleetCommandsTest extends CommandTest {
 
     assertThat(out.toString())
         .contains(
-            "Problem: The upgrade to v1.35.3 is held by its pre-flight",
+            "Problem: The upgrade to v1.35.3 is held by its pre-flight checks",
             "Stage:      prod of RolloutPolicy team/fleet",
             "Pre-flight: budgets: PodDisruptionBudget db/main: allows no disruption. Relax it")
         .doesNotContain("etcd:");

@@ -93,7 +93,7 @@ class UpgradeClusterTest extends CommandTest {
 
     assertThat(out.toString())
         .containsOnlyOnce("CreateError: no such image")
-        .contains("a fault of Machine cp-1");
+        .contains("a failure of Machine cp-1");
     assertThat(err.toString()).contains("no progress", "CreateError: no such image");
   }
 

@@ -52,7 +52,7 @@ class DecryptSnapshotTest extends CommandTest {
     assertRefused(OTHER_KEY, "none of the keys");
     assertRefused("hunter2", "not 32 bytes");
     Files.write(stored, Arrays.copyOf(Files.readAllBytes(stored), 190_000));
-    assertRefused(KEY, "cut short");
+    assertRefused(KEY, "truncated");
     Files.delete(stored);
     assertRefused(KEY, "Cannot read stored.db");
   }

@@ -148,8 +148,7 @@ public final class Bootstrap {
       load();
       if (progress.step().isAfter(Step.MOVE)) {
         throw new Failure(
-            "Cluster %s already manages itself, and cannot delete itself."
-                .formatted(manifest.id()),
+            "Cluster %s already manages itself, and cannot delete itself.".formatted(manifest.id()),
             "Move it to another management plane with clusterctl move, and delete it there.");
       }
       if (progress.step() != Step.START) {

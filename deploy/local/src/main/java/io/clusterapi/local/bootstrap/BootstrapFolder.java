@@ -73,7 +73,8 @@ public record BootstrapFolder(Path root) {
     try {
       return new StackRecords(new StateFolder(root)).lock();
     } catch (StartException held) {
-      throw new Failure("Another bootstrap of this cluster is running.", "Wait for it, or stop it.");
+      throw new Failure(
+          "Another bootstrap of this cluster is running.", "Wait for it, or stop it.");
     }
   }
 

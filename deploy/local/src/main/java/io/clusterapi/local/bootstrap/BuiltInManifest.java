@@ -61,7 +61,8 @@ public final class BuiltInManifest {
         && !BuiltInTemplates.read(cloud, CompleteFlavor.NAME).contains("${CLUSTER_NAME}-storage")) {
       throw new Failure(
           ("A cluster on %s has no persistent volumes for the management plane's Kafka and"
-              + " PostgreSQL.").formatted(cloud),
+                  + " PostgreSQL.")
+              .formatted(cloud),
           "Specify your own servers after --, with --kafka and --postgres.\nOr use -f"
               + " with a manifest that installs a StorageClass.");
     }

@@ -50,7 +50,8 @@ public record ManagementManifest(
     if (infrastructures.isEmpty()) {
       throw new Failure(
           "The manifest has no infrastructure provider objects.",
-          "Add the infrastructure of Cluster %s, or its ClusterClass and templates.".formatted(name));
+          "Add the infrastructure of Cluster %s, or its ClusterClass and templates."
+              .formatted(name));
     }
     return new ManagementManifest(
         bundle, checked(cluster, "namespace", "default"), name, infrastructures);

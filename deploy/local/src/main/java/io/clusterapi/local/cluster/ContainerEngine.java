@@ -46,7 +46,7 @@ public final class ContainerEngine {
     if (EngineInfo.hidesContainers(inspect(host))) {
       throw new Failure(
           ("The container engine at %s does not expose container IP addresses, which a"
-              + " self-hosted cluster needs.")
+                  + " self-hosted cluster needs.")
               .formatted(host),
           "Use Docker Engine or Podman as root on Linux, or keep the management plane on"
               + " this machine: ./capi quickstart --infrastructure docker");
@@ -59,7 +59,8 @@ public final class ContainerEngine {
         .ifPresent(
             obstacle -> {
               throw new Failure(
-                  "Real nodes cannot run on the container engine at %s: it %s.".formatted(host, obstacle),
+                  "Real nodes cannot run on the container engine at %s: it %s."
+                      .formatted(host, obstacle),
                   "Fix that, or set DOCKER_HOST to another engine.");
             });
     return info;

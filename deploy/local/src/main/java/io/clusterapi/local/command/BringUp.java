@@ -108,8 +108,8 @@ final class BringUp {
     if (!secure && broker.isEmbedded() && !options.components().contains(Component.SIMULATOR)) {
       terminal.line(
           ("warning: Every user of this machine can act as an administrator through the"
-              + " Kafka broker. To require authentication, set %s=true in capi.properties, and"
-              + " restart the stack.")
+                  + " Kafka broker. To require authentication, set %s=true in capi.properties, and"
+                  + " restart the stack.")
               .formatted(AccessSettings.SECURE));
     }
   }
@@ -165,7 +165,8 @@ final class BringUp {
             "The stack is ready after %.1f s.",
             Duration.between(begin, Instant.now()).toMillis() / 1000.0));
     if (options.training()) {
-      terminal.line("The first ./capi down takes longer: it writes archives that speed up startup.");
+      terminal.line(
+          "The first ./capi down takes longer: it writes archives that speed up startup.");
     } else if (!Training.isDone(options)) {
       terminal.line("To halve the startup time, run once after each build: ./capi build");
     }

@@ -119,7 +119,7 @@ public final class Capi implements Runnable {
       throw new Failure(
           "This server's installation is managed by systemd.",
           ("Use: sudo systemctl %s capi.target\nFor a separate stack, set CAPI_LOCAL_STATE"
-              + " to a directory.")
+                  + " to a directory.")
               .formatted(systemctlVerb));
     }
   }

@@ -96,7 +96,9 @@ final class LogsCommand implements Callable<Integer> {
     }
     if (shown == 0 && !follow) {
       capi.terminal()
-          .line("No log entries at level %s or above. For more, add --level INFO".formatted(least(several)));
+          .line(
+              "No log entries at level %s or above. For more, add --level INFO"
+                  .formatted(least(several)));
     }
     if (follow) {
       BiConsumer<Component, String> show =

@@ -30,7 +30,8 @@ final class PageCommand implements Callable<Integer> {
 
   /** Asks the gateway for a link that signs in the client's user. */
   static String createLink(ApiClient api) {
-    return api.post("/auth/links", Mapper.json().createObjectNode(), "create a sign-in link for the web UI")
+    return api.post(
+            "/auth/links", Mapper.json().createObjectNode(), "create a sign-in link for the web UI")
         .path("url")
         .asText();
   }

@@ -235,7 +235,8 @@ final class QuickstartCommand implements Callable<Integer> {
               .formatted(String.join(" and ", missing)));
     }
     return simulated() && !options.isOnlySimulated()
-        ? Optional.of("This stack also manages real clusters, so simulated add-ons are unavailable.")
+        ? Optional.of(
+            "This stack also manages real clusters, so simulated add-ons are unavailable.")
         : Optional.empty();
   }
 

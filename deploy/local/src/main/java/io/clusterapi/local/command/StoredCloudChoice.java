@@ -108,7 +108,7 @@ final class StoredCloudChoice {
           "The state directory has clusters in %s clouds: %s."
               .formatted(actual.adjective(), clusters),
           ("Use --cloud %s. For %s clouds, delete these clusters first, or set"
-              + " CAPI_LOCAL_STATE to another directory.")
+                  + " CAPI_LOCAL_STATE to another directory.")
               .formatted(actual, wanted.get().adjective()));
     }
     return actual;

@@ -137,7 +137,7 @@ final class UpCommand implements Callable<Integer> {
     capi.terminal()
         .line(
             ("%s exited unexpectedly (exit code %d).%nSee why: ./capi logs %s   Start it"
-                + " again: ./capi up --detach")
+                    + " again: ./capi up --detach")
                 .formatted(component.id(), exitCode, component.id()));
     alive.remove(component);
     if (alive.isEmpty()) {

@@ -14,8 +14,7 @@ final class UsageErrors implements IParameterExceptionHandler {
     PrintWriter err = command.getErr();
     err.println("error: " + what(failure, command));
     if (!UnmatchedArgumentException.printSuggestions(failure, err)) {
-      err.println(
-          "For usage, run: %s --help".formatted(command.getCommandSpec().qualifiedName()));
+      err.println("For usage, run: %s --help".formatted(command.getCommandSpec().qualifiedName()));
     }
     err.flush();
     return command.getCommandSpec().exitCodeOnInvalidInput();

@@ -36,7 +36,8 @@ record ClassData(Path java, Path programs) {
       }
       return Integer.parseInt(version) < MOVABLE
           ? Optional.of(
-              "Java %s cannot use an archive after the programs move; newer versions can".formatted(version))
+              "Java %s cannot use an archive after the programs move; newer versions can"
+                  .formatted(version))
           : Optional.empty();
     } catch (IOException e) {
       return Optional.of("its Java does not run on this machine");

@@ -188,7 +188,8 @@ public record ImageBuild(Path project, Path folder, String version, Consumer<Str
               + " class-data archives.");
       Path log = folder.resolve("class-data.log");
       if (!classes.write(log)) {
-        throw new Failure("The programs do not run with the base image's Java.", "See " + log + ".");
+        throw new Failure(
+            "The programs do not run with the base image's Java.", "See " + log + ".");
       }
     }
     return classes;

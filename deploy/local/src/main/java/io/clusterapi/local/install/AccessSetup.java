@@ -20,7 +20,7 @@ public final class AccessSetup implements InstallStep {
     if (!access.secure()) {
       preflight.problem(
           ("%s is not true, but an installation always requires credentials. Remove it,"
-              + " and create a Kafka user for each program with: capi topic-user create")
+                  + " and create a Kafka user for each program with: capi topic-user create")
               .formatted(AccessSettings.SECURE));
     }
     for (String key :

@@ -76,7 +76,7 @@ public final class BackupSetup implements InstallStep {
                 List.of(
                     "Backups         " + place,
                     ("                Copy %s to a safe place. Backups cannot be decrypted"
-                        + " without it.")
+                            + " without it.")
                         .formatted(plan.setting(PASSPHRASE).orElseThrow())))
         .orElse(List.of());
   }

@@ -105,7 +105,7 @@ public final class Preflight {
         && !permits(file, "-r", PosixFilePermission.OTHERS_READ)) {
       problem(
           ("%s names %s, which the user capi cannot read. Grant read permission, or use a"
-              + " copy in %s.")
+                  + " copy in %s.")
               .formatted(setting, file, configuration));
     }
   }
@@ -124,7 +124,7 @@ public final class Preflight {
     } else if (!permits(parent, "-x", PosixFilePermission.OTHERS_EXECUTE)) {
       problem(
           ("%s names %s, but the user capi cannot enter %s. Grant access, or choose"
-              + " another directory.")
+                  + " another directory.")
               .formatted(setting, directory, parent));
     } else if (!isUnused(directory)
         && !permits(directory, "-w", PosixFilePermission.OTHERS_WRITE)) {

@@ -55,10 +55,12 @@ public final class ServerChecks implements InstallStep {
     if (Files.exists(layout.current())
         && !SystemFiles.resolve(layout.current())
             .startsWith(SystemFiles.resolve(layout.releases()))) {
-      preflight.problem(layout.current() + " is not a symbolic link created by capi install. Move it away.");
+      preflight.problem(
+          layout.current() + " is not a symbolic link created by capi install. Move it away.");
     }
     if (!plan.installation().exists() && !new StackRecords(layout.state()).running().isEmpty()) {
-      preflight.problem("A local stack is running in %s. Stop it first: capi down".formatted(state));
+      preflight.problem(
+          "A local stack is running in %s. Stop it first: capi down".formatted(state));
     }
     if (plan.options().components().contains(Component.POSTGRES)
         && host.run(

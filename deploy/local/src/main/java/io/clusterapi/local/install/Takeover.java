@@ -131,12 +131,12 @@ public record Takeover(Installation installation, StateFolder source, SettingsFi
     } else if (!isInterrupted() && !Preflight.isUnused(target())) {
       preflight.problem(
           ("--from: %s is not empty, and existing data cannot be merged. Move its content"
-              + " away, or run: capi uninstall --purge")
+                  + " away, or run: capi uninstall --purge")
               .formatted(target()));
     } else if (!isInterrupted() && isDisabled()) {
       preflight.problem(
           ("--from: %s was taken over before. To use that outdated state, delete the file"
-              + " named data in it, and rename %s to data.")
+                  + " named data in it, and rename %s to data.")
               .formatted(source.root(), DISABLED));
     }
     preflight.attempt(this::requireStopped);

@@ -69,7 +69,7 @@ public record MemberSetup(InstallLayout layout) implements InstallStep {
     if (!own) {
       preflight.problem(
           ("%s is '%s', which does not resolve to a network interface of this server. Use"
-              + " the IP address that the other servers reach, without a port.")
+                  + " the IP address that the other servers reach, without a port.")
               .formatted(ADDRESS, address));
     }
   }
@@ -151,8 +151,8 @@ public record MemberSetup(InstallLayout layout) implements InstallStep {
                 why ->
                     preflight.problem(
                         ("This server cannot reach %s (%s). Open the ports %s between the"
-                            + " servers. If that server is lost, remove it with capi server"
-                            + " remove.")
+                                + " servers. If that server is lost, remove it with capi server"
+                                + " remove.")
                             .formatted(other.address(), why, other.ports())));
       }
     }

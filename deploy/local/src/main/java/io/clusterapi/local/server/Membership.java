@@ -75,7 +75,8 @@ public record Membership(Installation installation, Consumer<String> out) {
                                   .collect(Collectors.joining(", "))));
       if (new MemberProbe(installation.layout().state()).isRunning(member)) {
         throw new Failure(
-            "The server %s is still running.".formatted(address), "First run on that server: sudo capi uninstall");
+            "The server %s is still running.".formatted(address),
+            "First run on that server: sudo capi uninstall");
       }
       table.remove(address);
     }

@@ -157,7 +157,8 @@ public record InstallationUpgrade(
       installer.start(plan);
       List<String> troubles = new StartMonitor(installation, out).awaitHealthy(plan.options());
       if (!troubles.isEmpty()) {
-        throw new Failure("The new release is running, but is not healthy:", String.join("\n", troubles));
+        throw new Failure(
+            "The new release is running, but is not healthy:", String.join("\n", troubles));
       }
     } catch (Failure e) {
       throw new Failure(

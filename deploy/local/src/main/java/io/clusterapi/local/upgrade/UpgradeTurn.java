@@ -70,7 +70,8 @@ final class UpgradeTurn implements AutoCloseable {
             .toList();
     if (!running.isEmpty()) {
       throw new Failure(
-          "Version %s cannot run alongside the release on %s.".formatted(version, Text.some(running)),
+          "Version %s cannot run alongside the release on %s."
+              .formatted(version, Text.some(running)),
           "First run on those servers: sudo systemctl stop capi.target");
     }
   }

@@ -35,7 +35,7 @@ class TreeViewTest {
 
     assertThat(out.toString(StandardCharsets.UTF_8))
         .containsOnlyOnce("Problem: ")
-        .containsOnlyOnce("Problem: The provider cannot make Machine cp-0 as it is declared.\n")
+        .containsOnlyOnce("Problem: The provider cannot create Machine cp-0 as specified.\n")
         .containsOnlyOnce("         ImagePullFailed: kindest/node:v1.99.0\n");
   }
 

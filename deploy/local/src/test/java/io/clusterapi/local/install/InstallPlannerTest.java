@@ -171,7 +171,8 @@ class InstallPlannerTest {
 
     write(Takeover.marker(layout), old.root().toString());
     assertThat(plan(from).takeover()).as("an interrupted copy is repeated").isPresent();
-    assertThatThrownBy(this::plan).hasMessageContaining("takeover of a local stack was interrupted");
+    assertThatThrownBy(this::plan)
+        .hasMessageContaining("takeover of a local stack was interrupted");
   }
 
   @Test

@@ -31,7 +31,9 @@ public final class SealKeys {
     for (int i = 0; i < lines.length; i++) {
       if (!KEY.matcher(lines[i]).matches()) {
         throw SealException.wrongKey(
-            "key " + (i + 1) + " is not 32 bytes in base64; generate one with openssl rand -base64 32");
+            "key "
+                + (i + 1)
+                + " is not 32 bytes in base64; generate one with openssl rand -base64 32");
       }
       byte[] key = Base64.getDecoder().decode(lines[i]);
       byId.put(id(key), key);

@@ -175,8 +175,7 @@ public class HistoryRelay implements HealthIndicator {
     } catch (RuntimeException e) {
       if (!failing && stopped.getCount() > 0) {
         LOG.warnf(
-            "the history cannot be published (%s); publishing will resume later",
-            e.getMessage());
+            "the history cannot be published (%s); publishing will resume later", e.getMessage());
       }
       failing = true;
       return false;

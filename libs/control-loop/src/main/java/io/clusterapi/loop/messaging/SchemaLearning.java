@@ -49,9 +49,9 @@ public class SchemaLearning {
         .chain(() -> fetch(KnownSchemas.OF_PROCESS.findMissing(values)))
         .chain(table::keep)
         .onFailure()
-        .invoke(failure -> LOG.warnf(
-            "waiting for the schemas of Kafka records: %s",
-            failure.getMessage()))
+        .invoke(
+            failure ->
+                LOG.warnf("waiting for the schemas of Kafka records: %s", failure.getMessage()))
         .onFailure()
         .retry()
         .withBackOff(Duration.ofMillis(200), Duration.ofSeconds(5))

@@ -99,8 +99,9 @@ class ServiceBackups implements BackupParticipant {
     List<String> peers = read(inventory.at(moment).movingWith());
     if (!peers.isEmpty()) {
       throw new MoveRefused(
-          "a move or restore with " + peers.get(0) +
-              " is in progress: finish it before taking a backup");
+          "a move or restore with "
+              + peers.get(0)
+              + " is in progress: finish it before taking a backup");
     }
     return read(inventory.at(moment).namespaces());
   }
@@ -167,8 +168,9 @@ class ServiceBackups implements BackupParticipant {
   @Override
   public Optional<CloudSearch> search(String id, CloudAccount account) {
     Surveyor surveyor =
-        surveys.surveyor().orElseThrow(() -> new MoveRefused(
-            "this service is not an infrastructure provider"));
+        surveys
+            .surveyor()
+            .orElseThrow(() -> new MoveRefused("this service is not an infrastructure provider"));
     return searches.ask(List.of(id, account), () -> surveyor.search(account));
   }
 
@@ -181,8 +183,7 @@ class ServiceBackups implements BackupParticipant {
   public synchronized void adopt(String id, HostAdoption adoption) {
     Move move = restore(id);
     if (move.phase().decided() || !move.clusters().contains(adoption.cluster().toString())) {
-      throw new MoveRefused(
-          "%s is not paused for %s".formatted(adoption.cluster(), move.title()));
+      throw new MoveRefused("%s is not paused for %s".formatted(adoption.cluster(), move.title()));
     }
     List<HostAdopter.Write> writes = surveys.plan(adoption);
     if (!writes.isEmpty()) {

@@ -82,9 +82,9 @@ class BackgroundCheck {
     rows.survey()
         .chain(stored -> hints.read().map(deadlines -> Map.entry(stored, deadlines)))
         .onFailure()
-        .invoke(failure -> LOG.warnf(
-            "the initial check of the clusters is delayed: %s",
-            failure.getMessage()))
+        .invoke(
+            failure ->
+                LOG.warnf("the initial check of the clusters is delayed: %s", failure.getMessage()))
         .onFailure()
         .retry()
         .withBackOff(Duration.ofMillis(300), Duration.ofSeconds(5))

@@ -110,8 +110,7 @@ class Leader {
         .subscribe()
         .with(
             done -> {},
-            failure -> LOG.warnf(
-                "the Secrets could not be re-encrypted: %s",
-                failure.getMessage()));
+            failure ->
+                LOG.warnf("the Secrets could not be re-encrypted: %s", failure.getMessage()));
   }
 }

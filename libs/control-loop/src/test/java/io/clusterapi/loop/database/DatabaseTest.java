@@ -99,7 +99,7 @@ class DatabaseTest {
                                     .get(key)))
                     .check())
         .doesNotThrowAnyException();
-    refused(Map.of("url", right.get("url") + "?colour=blue"), "Take the parameter away");
+    refused(Map.of("url", right.get("url") + "?colour=blue"), "Remove the parameter");
   }
 
   @Test
@@ -111,7 +111,7 @@ class DatabaseTest {
     refused(Map.of("tls.ca", other.certificate().toString()), "Set capi.postgres.tls.ca");
     refused(
         Map.of("url", right.get("url").replace("127.0.0.1", "localhost")),
-        "Use a name of the certificate in capi.postgres.url");
+        "Use one of the certificate's names in capi.postgres.url");
     refused(Map.of("tls.certificate", "", "tls.key", ""), "Set capi.postgres.tls.certificate");
     refused(
         Map.of(
@@ -119,7 +119,7 @@ class DatabaseTest {
             stranger.certificate().toString(),
             "tls.key",
             stranger.key().toString()),
-        "refuses the client certificate of capi.postgres.tls.certificate");
+        "rejects the client certificate of capi.postgres.tls.certificate");
     refused(
         Map.of("tls.mode", "disable", "tls.ca", "", "tls.certificate", "", "tls.key", ""),
         "capi.postgres.tls.mode, which is disable");
@@ -145,7 +145,7 @@ class DatabaseTest {
     Map<String, String> preferred = new HashMap<>(open);
     preferred.put("tls.mode", "prefer");
 
-    refused(required, "does not speak TLS, which capi.postgres.tls.mode=require asks for");
+    refused(required, "does not support TLS, which capi.postgres.tls.mode=require requires");
     assertThatCode(() -> database(preferred).check()).doesNotThrowAnyException();
   }
 

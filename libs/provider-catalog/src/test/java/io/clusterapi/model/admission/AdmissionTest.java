@@ -149,8 +149,7 @@ class AdmissionTest {
     assertThat(refusals(with("Cluster", "metadata.namespace", null)))
         .containsExactly("metadata.namespace: Required value: Cluster is a namespaced kind");
     assertThat(refusals(with("AWSClusterRoleIdentity", "metadata.namespace", "default")))
-        .containsExactly(
-            "metadata.namespace: Forbidden: AWSClusterRoleIdentity is cluster-scoped");
+        .containsExactly("metadata.namespace: Forbidden: AWSClusterRoleIdentity is cluster-scoped");
   }
 
   @Test

@@ -27,7 +27,7 @@ class AksRulesTest {
       quoteCharacter = '`',
       textBlock =
 """
-Cluster | 1.kind | NatGateway | [1].kind: Forbidden: NatGateway is not supported: make the resource in Azure
+Cluster | 1.kind | NatGateway | [1].kind: Forbidden: NatGateway is not supported: create the resource in Azure
 Cluster | 1.kind | ManagedCluster | [1].kind: Forbidden: move the ManagedCluster into an AzureASOManagedControlPlane
 Cluster | 1.kind | | [1].kind: Required value: choose from ResourceGroup, VirtualNetwork, VirtualNetworksSubnet
 Cluster | 1.spec | [] | [1].spec: Invalid value: []: must be an object
@@ -40,9 +40,9 @@ Cluster | 1.spec.owner.armId | /subscriptions/s/resourceGroups/g | must have eit
 Cluster | 2.spec.owner | {armId: /subscriptions/s/resourceGroups/g} | must have the form /subscriptions/NAME/resourceGroups/NAME/providers/Microsoft.Network/virtualNetworks/NAME
 Cluster | 2.spec.addressPrefix | 10.1.0.0 | [2].spec.addressPrefix: Invalid value: "10.1.0.0": must be a range
 Cluster | 2.spec.addressPrefix | | [2].spec.addressPrefix: Required
-Cluster | 2.spec.routeTable.reference | {kind: RouteTable, name: r} | write its armId
-Cluster | 1.metadata.annotations | {ASO/credential-from: mine} | all entries use one Secret
-Cluster | 1.metadata.annotations | {ASO/reconcile-policy: skip} | give spec.resources[0] this policy too
+Cluster | 2.spec.routeTable.reference | {kind: RouteTable, name: r} | refer to it by armId
+Cluster | 1.metadata.annotations | {ASO/credential-from: mine} | all entries must use the same Secret
+Cluster | 1.metadata.annotations | {ASO/reconcile-policy: skip} | set the same policy on spec.resources[0]
 Cluster | 0.metadata.annotations | {ASO/reconcile-policy: Skip} | supported values: "manage", "skip", "detach-on-delete"
 Cluster | 0.metadata.annotations | {ASO/reconcile-policy-if-exists: manage} | supported values: "skip"
 Cluster | 0.metadata.annotations | {ASO/resource-id: a} | [0].metadata.annotations[serviceoperator.azure.com/resource-id]: Forbidden
@@ -60,8 +60,8 @@ ControlPlane | 0.spec.aadProfile.serverAppSecret | hunter2 | [0].spec.aadProfile
 ControlPlane | 0.spec.httpProxyConfig.httpProxy | "http://me:hunter2@proxy.example" | without user and password
 ControlPlane | 0.spec.operatorSpec.configMaps | {a: b} | read status.oidcIssuerURL
 ControlPlane | 0.spec.operatorSpec.secretExpressions | [{name: a}] | [0].spec.operatorSpec.secretExpressions: Forbidden
-ControlPlane | 0.spec.operatorSpec.secrets.adminCredentials | {name: shop-ca, key: tls.key} | holds keys or credentials
-ControlPlane | 0.spec.operatorSpec.secrets.userCredentials | {name: aso-credential, key: k} | holds keys or credentials
+ControlPlane | 0.spec.operatorSpec.secrets.adminCredentials | {name: shop-ca, key: tls.key} | reserved for certificates or credentials
+ControlPlane | 0.spec.operatorSpec.secrets.userCredentials | {name: aso-credential, key: k} | reserved for certificates or credentials
 ControlPlane | 0.spec.operatorSpec.secrets.userCredentials | {name: other/a, key: k} | userCredentials.name: Invalid value: "other/a"
 ControlPlane | 0.spec.operatorSpec.secrets.userCredentials | {name: a, key: k, namespace: b} | unknown field
 ControlPlane | 1.spec.owner.name | other | must have the name of the ManagedCluster
@@ -76,7 +76,7 @@ MachinePool | 0.spec.count | 1001 | must be at most 1000
 MachinePool | 0.spec.count | 0 | a System pool needs at least 1 node
 MachinePool | 0.spec.maxCount | 3 | set enableAutoScaling to true
 MachinePool | 0.spec.scaleSetPriority | Spot | use mode User
-MachinePool | 0.spec.osSKU | Windows2022 | must fit osType
+MachinePool | 0.spec.osSKU | Windows2022 | must match osType
 MachinePool | 0.spec.nodeTaints | [gpu] | must be key=value:effect
 MachinePool | 0.spec.vnetSubnetReference | {name: nodes} | must have group network.azure.com and kind VirtualNetworksSubnet
 """)
@@ -116,9 +116,9 @@ MachinePool | 0.spec.vnetSubnetReference | {name: nodes} | must have group netwo
 Cluster | 0.spec.location | eastus | immutable, stored is "westeurope"
 Cluster | 0.spec.location | WestEurope |
 Cluster | 0.spec.azureName | demo |
-Cluster | 0.metadata.name | other | ResourceGroup demo is missing, and it may hold the cluster
+Cluster | 0.metadata.name | other | ResourceGroup demo was removed from the list, but it may contain the cluster
 Cluster | 2.metadata.name | other |
-ControlPlane | 0.spec.azureName | other | make a new cluster
+ControlPlane | 0.spec.azureName | other | create a new cluster
 ControlPlane | 0.spec.owner.name | other | [0].spec.owner: Invalid value
 ControlPlane | 0.spec.apiServerAccessProfile.enablePrivateCluster | true | immutable, stored is nothing
 ControlPlane | 0.spec.apiServerAccessProfile.enablePrivateCluster | false |
@@ -144,7 +144,7 @@ MachinePool | 0.spec.spotMaxPrice | -1.0 |
     "v1.33.3, v1.33.3, v1.33.2, cannot downgrade",
     "v1.33.3, v1.33.3, v1.9, cannot downgrade",
     ", v1.33.3, v1.32.1, cannot downgrade",
-    "v1.33.3, v1.33.3, latest, must be a version",
+    "v1.33.3, v1.33.3, latest, must be an AKS version",
     "v1.33.3, v1.33.3, v1.33,",
     "v1.99.0, v1.33.3, 1.33.3,",
     "v1.33.3, v1.35.0, v1.34.0,"
@@ -229,7 +229,7 @@ MachinePool | 0.spec.spotMaxPrice | -1.0 |
 
     assertRefusal(
         Objects.create(Objects.with(template, list, entry.formatted("azureName"))).warnings(),
-        "a patch of the class must replace");
+        "a ClusterClass patch must replace");
     assertRefusal(
         Objects.refusals(Objects.with(template, list, entry.formatted("size"))),
         list + "[0].spec.size");
@@ -243,7 +243,7 @@ MachinePool | 0.spec.spotMaxPrice | -1.0 |
     entries(edit(plane, "0.spec.autoUpgradeProfile.upgradeChannel", "rapid")).remove(1);
     assertThat(Objects.create(plane).warnings())
         .hasSize(2)
-        .allMatch(text -> text.contains("outside every MaintenanceWindow"));
+        .allMatch(text -> text.contains("ignoring any MaintenanceWindow"));
     assertThat(Objects.update(plane, Objects.with(plane, "spec.version", "v1.34.0")).warnings())
         .isEmpty();
   }

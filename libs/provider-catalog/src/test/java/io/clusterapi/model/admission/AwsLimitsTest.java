@@ -111,7 +111,7 @@ class AwsLimitsTest {
                 stored, with(stored, "spec.controlPlaneLoadBalancer.loadBalancerType", "classic")))
         .singleElement()
         .asString()
-        .contains("cannot become classic");
+        .contains("cannot change to classic");
   }
 
   @Test
@@ -127,7 +127,7 @@ class AwsLimitsTest {
     assertThat(refusalsOfUpdate(stored, with(stored, field, "[subnet-2]")))
         .singleElement()
         .asString()
-        .startsWith(field + ": Forbidden: the load balancer is in");
+        .startsWith(field + ": Forbidden: the load balancer already uses the subnets");
   }
 
   @ParameterizedTest
@@ -149,7 +149,7 @@ class AwsLimitsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "{name: internal-api} | name: Forbidden: AWS refuses",
+        "{name: internal-api} | name: Forbidden: AWS rejects",
         "{name: b, healthCheckProtocol: SSL} | healthCheckProtocol",
         "{name: b, targetGroupIPType: ipv6} | targetGroupIPType",
         "{name: b, additionalListeners: [{port: 6443}]} | additionalListeners[6443].port",

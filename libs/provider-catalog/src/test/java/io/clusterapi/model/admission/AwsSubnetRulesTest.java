@@ -67,7 +67,7 @@ class AwsSubnetRulesTest {
             + OPEN
             + ", {id: own, cidrBlock: 10.1.0.0/24, availabilityZone: a, isPublic: true}] | subnets[own]: Forbidden: the subnet exists",
         "vpc.secondaryCidrBlocks | [] | subnets[own].cidrBlock: Forbidden: 10.1.0.0/24 is outside",
-        "vpc.cidrBlock | 10.0.0.0/17 | vpc.cidrBlock: Forbidden: the VPC exists",
+        "vpc.cidrBlock | 10.0.0.0/17 | vpc.cidrBlock: Forbidden: the VPC was created with",
         "vpc.availabilityZoneUsageLimit | 2 | vpc.availabilityZoneUsageLimit: Forbidden"
       })
   void aChangeThatCannotBeFollowedIsRefused(String field, String value, String error) {

@@ -202,7 +202,7 @@ class AzureRulesTest {
     assertThat(refusals(stored, with(stored, "spec.networkSpec.subnets", moved)))
         .anyMatch(line -> line.startsWith("spec.networkSpec.subnets[0].cidrBlocks: Invalid value"))
         .contains(
-            "spec.networkSpec.subnets: Forbidden: the subnet c1-node-subnet can be neither removed nor given another name");
+            "spec.networkSpec.subnets: Forbidden: the subnet c1-node-subnet cannot be removed or renamed");
   }
 
   @ParameterizedTest
@@ -415,7 +415,7 @@ class AzureRulesTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "osDisk.managedDisk | {storageAccountType: UltraSSD_LRS} | only for data disks",
+        "osDisk.managedDisk | {storageAccountType: UltraSSD_LRS} | for data disks only",
         "osDisk.managedDisk | {storageAccountType: Gold} | Premium_LRS",
         "dataDisks | [{nameSuffix: a, diskSizeGB: 8, cachingType: ReadOnly, managedDisk: {storageAccountType: UltraSSD_LRS}}] | set None",
         "diagnostics.boot | {storageAccountType: UserManaged} | set userManaged",

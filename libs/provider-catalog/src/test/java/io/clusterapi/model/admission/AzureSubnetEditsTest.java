@@ -69,7 +69,7 @@ class AzureSubnetEditsTest {
     assertThat(refusals(ready(plain, "SubnetsReady"), next))
         .singleElement()
         .asString()
-        .contains(field, "your own");
+        .contains(field, "that you supplied");
     assertThat(refusals(ready(next, "SubnetsReady"), next)).isEmpty();
     assertThat(refusals(ready(plain, "SubnetsReady", "SecurityGroupsReady"), next)).isEmpty();
   }

@@ -55,7 +55,7 @@ class EksRulesTest {
     assertThat(Objects.refusals(stored, Objects.with(PLANE, "spec.version", "v1.33.9")))
         .singleElement()
         .asString()
-        .contains("cannot go back from 1.34");
+        .contains("does not support a downgrade from 1.34");
   }
 
   @Test
@@ -66,7 +66,7 @@ class EksRulesTest {
     assertThat(Objects.refusals(stored, Objects.valid(PLANE)))
         .singleElement()
         .asString()
-        .contains("cannot go back from api");
+        .contains("cannot change the authentication mode back from api");
   }
 
   @ParameterizedTest
@@ -74,7 +74,7 @@ class EksRulesTest {
       delimiter = '|',
       value = {
         "AWSManagedMachinePool | spec.scaling | {minSize: 3, maxSize: 2} | must be at most maxSize, which is 2",
-        "AWSManagedMachinePool | spec.updateConfig | {} | must have one of maxUnavailable",
+        "AWSManagedMachinePool | spec.updateConfig | {} | must have exactly one of maxUnavailable",
         "AWSManagedMachinePool | spec.awsLaunchTemplate | {instanceType: m5.large} | cannot be set with awsLaunchTemplate",
         "AWSManagedMachinePool | spec.amiType | CUSTOM | spec.awsLaunchTemplate.ami.id",
         "AWSFargateProfile | spec.selectors | [{labels: {a: b}}] | spec.selectors[0].namespace"
@@ -128,7 +128,7 @@ class EksRulesTest {
             Objects.create(Objects.with(PLANE, path, "{host: api.example, port: 443}")).warnings())
         .singleElement()
         .asString()
-        .contains(path, "EKS chooses the address");
+        .contains(path, "EKS assigns the endpoint");
     ObjectNode file = with(PLANE, path, "{host: 'https://a.example', port: 443}");
     assertThat(create(file.deepCopy()).warnings()).hasSize(1);
 

@@ -148,7 +148,7 @@ class InfrastructureRulesTest {
         "bastion | {disableIngressRules: true, allowedCIDRBlocks: [10.0.0.0/8]} | bastion.allowedCIDRBlocks: Forbidden",
         "bastion | {allowedCIDRBlocks: [x]} | bastion.allowedCIDRBlocks[0]: Invalid value",
         "sshKeyName | \" key\" | sshKeyName: Invalid value",
-        "additionalTags | {'aws:x': y} | additionalTags: Invalid value: \"aws:x\": keys of tags beginning with aws:",
+        "additionalTags | {'aws:x': y} | additionalTags: Invalid value: \"aws:x\": tag keys that begin with aws:",
         "additionalTags | {k: 'a?b'} | additionalTags[k]: Invalid value",
         "s3Bucket | {name: bucket} | s3Bucket.controlPlaneIAMInstanceProfile: Required value",
         "s3Bucket | {name: bucket, presignedURLDuration: 169h} | s3Bucket.presignedURLDuration: Invalid value",
@@ -252,8 +252,8 @@ class InfrastructureRulesTest {
     assertThat(refusals(stored, running)).isEmpty();
     assertThat(refusals(stored, with(stored, "spec.instanceType", "m5.xlarge")))
         .containsExactly(
-            "spec.instanceType: Forbidden: cannot be modified; an instance is replaced, not"
-                + " changed");
+            "spec.instanceType: Forbidden: cannot be modified; replace the Machine to change"
+                + " its instance");
   }
 
   @Test
@@ -283,7 +283,8 @@ class InfrastructureRulesTest {
   void identitiesAreChecked() {
     assertThat(refusals(with("AWSClusterControllerIdentity", "metadata.name", "other")))
         .containsExactly(
-            "metadata.name: Invalid value: \"other\": there is only one, and it is named default");
+            "metadata.name: Invalid value: \"other\": must be default, because only one"
+                + " AWSClusterControllerIdentity can exist");
     assertThat(
             refusals(
                 valid("AWSClusterControllerIdentity"),
@@ -295,7 +296,7 @@ class InfrastructureRulesTest {
                         "field is immutable; delete the identity and create it again"));
     assertThat(refusals(with("AWSClusterRoleIdentity", "spec.sourceIdentityRef", null)))
         .containsExactly(
-            "spec.sourceIdentityRef: Required value: names the identity that assumes the role");
+            "spec.sourceIdentityRef: Required value: must refer to the identity that assumes the role");
     assertThat(
             refusals(
                 valid("AWSClusterStaticIdentity"),

@@ -20,7 +20,7 @@ class MachinePoolRulesTest {
         "MachinePool | spec.template.spec.bootstrap.configRef.kind | KubeadmConfigTemplate | must not be a template",
         "AWSMachinePoolTemplate | spec.template.spec.minSize | 2 | spec.template.spec.minSize: Invalid",
         "AWSMachinePoolTemplate | spec.template.spec.providerID | a | its value is specific to one pool",
-        "AWSMachinePoolTemplate | spec.template.spec.awsLaunchTemplate.instanceMetadataOptions.instanceMetadataTags | enabled | EC2 starts no instance",
+        "AWSMachinePoolTemplate | spec.template.spec.awsLaunchTemplate.instanceMetadataOptions.instanceMetadataTags | enabled | EC2 cannot launch instances",
         "AzureMachinePoolTemplate | spec.template.spec.orchestrationMode | Flexible | spec.template.spec.orchestrationMode: Forbidden",
         "AWSMachinePool | spec.minSize | 2 | must be at most spec.maxSize, which is 1",
         "AWSMachinePool | spec.defaultCoolDown | soon | must be a duration",

@@ -34,7 +34,7 @@ class RemedyValuesTest {
   private static final Pattern FURTHER_RULE =
       Pattern.compile(
           "names would collide|must be later than|together with dhcp4|within the virtual network"
-              + "|wanted an IPv4 range|must be a /64|AWS chooses the range"
+              + "|expected an IPv4 range|must be a /64|AWS chooses the range"
               + "|not supported: use nodeStartupTimeoutSeconds");
 
   private final List<String> faults = new ArrayList<>();

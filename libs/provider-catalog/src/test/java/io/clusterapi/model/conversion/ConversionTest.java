@@ -416,7 +416,7 @@ class ConversionTest {
     assertThatThrownBy(() -> Conversion.toStorage(yaml(domain.formatted(true))))
         .isInstanceOf(ConversionRefused.class)
         .hasMessage(
-            "spec.zone.autoConfigure: the provider creates no tags: attach the tag of this name and category in vCenter and leave the field out");
+            "spec.zone.autoConfigure: the provider does not create tags: attach the tag of this name and category in vCenter and leave the field out");
     assertThat(Conversion.toStorage(yaml(domain.formatted(false))).at("/spec/zone").toString())
         .isEqualTo("{\"name\":\"z\"}");
   }

@@ -39,9 +39,9 @@ class IpamConversionTest {
       delimiter = '|',
       value = {
         "InClusterIPPool | subnet: 10.0.0.0 | subnet: must be in CIDR notation",
-        "InClusterIPPool | subnet: 0.0.0.0/32 | subnet: leaves no address",
+        "InClusterIPPool | subnet: 0.0.0.0/32 | subnet: results in an empty range",
         "InClusterIPPool | start: 10.0.0.5 | end: is missing",
-        "InClusterIPPool | start: 10.0.0.5, end: '::ff:0:0' | end: leaves no address",
+        "InClusterIPPool | start: 10.0.0.5, end: '::ff:0:0' | end: results in an empty range",
         "InClusterIPPool | start: [a] | start: must be an IPv4 or IPv6 address",
         "InClusterIPPool | subnet: 10.0.0.0/24, addresses: a | addresses: must be a list",
         "InClusterIPPool | excludedAddresses: [10.0.0.1] | excludedAddresses: unknown field in v1alpha1; it exists in v1alpha2",

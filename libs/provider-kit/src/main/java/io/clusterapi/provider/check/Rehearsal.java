@@ -86,8 +86,7 @@ final class Rehearsal {
       }
     }
     throw new IllegalStateException(
-        "the cloud resources of "
-            + site.object().getKind() + " do not converge");
+        "the cloud resources of " + site.object().getKind() + " do not converge");
   }
 
   private boolean isDue(PartSpec spec) {

@@ -161,10 +161,9 @@ public final class AccountVerifier {
   }
 
   static String advise(AccountEvidence evidence, AccountIdentity found) {
-    return
-        ("%s. Nothing is created or deleted until you correct the credentials or the endpoint. Only"
-                + " if the resources are permanently lost, annotate the infrastructure cluster"
-                + " with %s=%s")
+    return ("%s. Nothing is created or deleted until you correct the credentials or the endpoint. Only"
+            + " if the resources are permanently lost, annotate the infrastructure cluster"
+            + " with %s=%s")
         .formatted(describe(evidence, found), ACCEPT, found.code());
   }
 }

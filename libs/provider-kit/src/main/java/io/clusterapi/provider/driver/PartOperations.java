@@ -88,8 +88,7 @@ public final class PartOperations implements OperationHandler {
             .failure(
                 OperationFailure.terminal(
                     "Superseded",
-                        "A later operation on cloud resource "
-                            + request.key() + " has begun"));
+                    "A later operation on cloud resource " + request.key() + " has begun"));
       case BUSY:
         return Uni.createFrom()
             .failure(

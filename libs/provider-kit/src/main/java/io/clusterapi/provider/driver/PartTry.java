@@ -77,7 +77,10 @@ public record PartTry(ClusterKey clusterKey, PartRequest request, String token, 
     if (input == null || input.id() == null) {
       throw new IllegalStateException(
           "cloud resource "
-              + key() + " was started without the resource " + partKey + " it depends on");
+              + key()
+              + " was started without the resource "
+              + partKey
+              + " it depends on");
     }
     return input.id();
   }

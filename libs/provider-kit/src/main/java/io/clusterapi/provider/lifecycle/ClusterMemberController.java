@@ -117,8 +117,7 @@ public abstract class ClusterMemberController<O extends HasMetadata, C> implemen
     if (!Marks.hasFinalizer(object, finalizer())) {
       Marks.addFinalizer(object, finalizer());
       scope.because(
-          Note.of(
-              LifecycleReason.FinalizerAdded, "The provider now manages its cloud resources"));
+          Note.of(LifecycleReason.FinalizerAdded, "The provider now manages its cloud resources"));
     }
     PartGraph graph = graph(scope, cluster);
     PartPlan plan =

@@ -191,8 +191,7 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
     if (!Marks.hasFinalizer(object, finalizer())) {
       Marks.addFinalizer(object, finalizer());
       plan.because(
-          Note.of(
-              LifecycleReason.FinalizerAdded, "The provider now manages its cloud resources"));
+          Note.of(LifecycleReason.FinalizerAdded, "The provider now manages its cloud resources"));
     }
     // The lookups begin afterwards, so that they never delay the cluster.
     TemplateCapacities.Plan capacities =

@@ -302,8 +302,7 @@ public abstract class InfraMachineController<
     if (!Marks.hasFinalizer(object, finalizer())) {
       Marks.addFinalizer(object, finalizer());
       plan.because(
-          Note.of(
-              LifecycleReason.FinalizerAdded, "The provider now manages its cloud resources"));
+          Note.of(LifecycleReason.FinalizerAdded, "The provider now manages its cloud resources"));
     }
     HostContext<C> context = context(cluster, request, snapshot);
     if (!claim(object, context, remembered, snapshot, plan)) {

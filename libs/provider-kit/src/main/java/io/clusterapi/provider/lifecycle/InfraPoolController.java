@@ -258,8 +258,7 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
     if (!Marks.hasFinalizer(object, finalizer())) {
       Marks.addFinalizer(object, finalizer());
       scope.because(
-          Note.of(
-              LifecycleReason.FinalizerAdded, "The provider now manages its cloud resources"));
+          Note.of(LifecycleReason.FinalizerAdded, "The provider now manages its cloud resources"));
     }
     PartGraph graph = graph(scope, cluster.get());
     P marked = scope.memory().asMarked(permitted(scope));

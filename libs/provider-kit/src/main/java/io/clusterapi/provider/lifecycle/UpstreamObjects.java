@@ -97,8 +97,8 @@ public final class UpstreamObjects {
     C cluster =
         snapshot.all(controller.clusterType()).stream()
             .findFirst()
-            .orElseThrow(() -> new Unfit(
-                "has no infrastructure cluster that specifies its account."));
+            .orElseThrow(
+                () -> new Unfit("has no infrastructure cluster that specifies its account."));
     Optional<Parts> clusterParts = snapshot.memory(cluster, Parts.class);
     if (clusterParts.isEmpty() && !Marks.managedElsewhere(cluster)) {
       throw new Unfit(

@@ -297,8 +297,9 @@ public final class Observer implements WatchRequestListener {
           new FailedCall(
               "Observing each " + group.key.kind(),
               call.code(),
-              shared ?
-                  "Hidden: the message may name resources of other namespaces" : call.message(),
+              shared
+                  ? "Hidden: the message may name resources of other namespaces"
+                  : call.message(),
               call.receipt());
       clusters.forEach(cluster -> failedCalls.accept(cluster, shown));
     }

@@ -113,8 +113,8 @@ public final class DeletionGuard {
    * Brings a held or retained object up to date with its users. Fails if a service does not answer.
    */
   Uni<StoredResource> review(StoredResource held, Duration age) {
-    List<Note> changed = List.of(new Note(HoldReason.UsersChanged,
-        "the objects that use it have changed"));
+    List<Note> changed =
+        List.of(new Note(HoldReason.UsersChanged, "the objects that use it have changed"));
     List<Note> released = List.of(new Note(HoldReason.Released, "no cluster uses it anymore"));
     if (RetainedTemplates.isRetained(held)) {
       return findServices(held, false)

@@ -157,8 +157,9 @@ public final class LabelSelector {
       if (!VALUE.matcher(stripped).matches()) {
         throw unreadable(
             part,
-            "\"" + stripped +
-                "\" is not a valid label value (at most 63 letters, digits, '-', '_', '.')");
+            "\""
+                + stripped
+                + "\" is not a valid label value (at most 63 letters, digits, '-', '_', '.')");
       }
       values.add(stripped);
     }

@@ -82,7 +82,7 @@ public record Call(
       return false;
     }
     if (!value.equals("All")) {
-      throw ApiFailure.badRequest("dryRun: wanted All, found " + value);
+      throw ApiFailure.badRequest("dryRun: expected All, found " + value);
     }
     return true;
   }
@@ -142,13 +142,12 @@ public record Call(
     try {
       long number = Long.parseLong(value);
       if (number < 0) {
-        throw ApiFailure.badRequest(parameter +
-            ": expected a non-negative integer, found "
-                + value);
+        throw ApiFailure.badRequest(
+            parameter + ": expected a non-negative integer, found " + value);
       }
       return number;
     } catch (NumberFormatException e) {
-      throw ApiFailure.badRequest(parameter + ": wanted a number, found " + value);
+      throw ApiFailure.badRequest(parameter + ": expected a number, found " + value);
     }
   }
 

@@ -225,7 +225,7 @@ final class DeleteHandler {
     boolean dryRun = call.dryRun();
     for (JsonNode value : sent.path("dryRun")) {
       if (!value.asText().equals("All")) {
-        throw ApiFailure.badRequest("dryRun: wanted All, found " + value.asText());
+        throw ApiFailure.badRequest("dryRun: expected All, found " + value.asText());
       }
       dryRun = true;
     }
@@ -257,7 +257,7 @@ final class DeleteHandler {
     if (propagation == Propagation.ORPHAN && !kind.orphanable()) {
       throw ApiFailure.badRequest(
           ("propagationPolicy: Orphan is not supported for %s: the resources that other services"
-                  + " manage for it would")
+                      + " manage for it would")
                   .formatted(kind.resourceName())
               + " be left running unmanaged; use Background or Foreground");
     }

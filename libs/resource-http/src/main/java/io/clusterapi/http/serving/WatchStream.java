@@ -324,8 +324,8 @@ final class WatchStream implements Flow.Subscriber<ResourceChange> {
       // A client that went on from its last event would miss the other objects.
       write(
           "ERROR",
-          ApiFailure.expired(
-              "the watch ended before all initial events were sent: list again").status());
+          ApiFailure.expired("the watch ended before all initial events were sent: list again")
+              .status());
     }
     end();
     return response.end();

@@ -102,7 +102,7 @@ class FailuresTest {
     Throwable bug = new IllegalStateException("hunter2", new JsonParseException("hunter2"));
 
     assertThat(Failures.of("answer GET /api/v1/secrets", bug, Duration.ZERO).getMessage())
-        .startsWith("cannot answer GET /api/v1/secrets: this is a fault of the product")
+        .startsWith("cannot answer GET /api/v1/secrets: this is a bug in the product")
         .endsWith("fault ID " + ProductFault.id(bug))
         .doesNotContain("hunter2", "Exception");
   }

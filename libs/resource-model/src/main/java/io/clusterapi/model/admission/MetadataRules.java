@@ -84,8 +84,10 @@ public final class MetadataRules {
     if (wrong.isEmpty() && NAME_IS_LABEL_VALUE.contains(kind.kind())) {
       wrong =
           Names.labelValue(name)
-              .map(why -> why +
-                  "; the name is used as a label value on the objects that belong to this one");
+              .map(
+                  why ->
+                      why
+                          + "; the name is used as a label value on the objects that belong to this one");
     }
     wrong.ifPresent(why -> problems.invalid("metadata.name", name, why));
   }

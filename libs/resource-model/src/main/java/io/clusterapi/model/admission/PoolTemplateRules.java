@@ -32,8 +32,8 @@ public record PoolTemplateRules(Rules pool) implements Rules {
     check(object, problems, (template, found) -> pool.validate(template, Optional.empty(), found));
     for (String field : List.of(".providerID", ".providerIDList")) {
       if (!Trees.at(object, SPEC + field).isMissingNode()) {
-        problems.forbidden(SPEC + field,
-            "cannot be set in a template: its value is specific to one pool");
+        problems.forbidden(
+            SPEC + field, "cannot be set in a template: its value is specific to one pool");
       }
     }
     TemplateRules.metadata(object, problems);

@@ -32,7 +32,7 @@ public record BackupSource(
         .map(
             owner ->
                 ("%s has spec.infrastructureRef.kind %s.\nThe source management plane does not run"
-                    + " %s: start it there.\nA cluster of a foreign provider cannot be moved.")
+                        + " %s: start it there.\nA cluster of a foreign provider cannot be moved.")
                     .formatted(cluster.entry().key(), kind, owner.service()));
   }
 }

@@ -85,7 +85,9 @@ final class StorageTranslation {
 
   private static Optional<Long> mebibytes(Section partition, String key) {
     return partition
-        .text(key, SIZE.asMatchPredicate(),
+        .text(
+            key,
+            SIZE.asMatchPredicate(),
             "must be a whole number of MiB, GiB or TiB, such as 10GiB")
         .map(SIZE::matcher)
         .filter(Matcher::matches)

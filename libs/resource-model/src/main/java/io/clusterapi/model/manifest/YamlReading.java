@@ -174,8 +174,8 @@ final class YamlReading {
           line(node), column(node), "it is nested deeper than " + limits.maxDepth() + " levels");
     }
     if (++nodes > limits.maxNodes()) {
-      throw limit(line(node), column(node),
-          "it contains more than " + limits.maxNodes() + " values");
+      throw limit(
+          line(node), column(node), "it contains more than " + limits.maxNodes() + " values");
     }
     if (repeated && ++aliasNodes > limits.maxAliasNodes()) {
       throw limit(

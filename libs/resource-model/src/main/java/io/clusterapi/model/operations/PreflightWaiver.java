@@ -49,7 +49,7 @@ public record PreflightWaiver(List<String> entries) {
         ? Optional.empty()
         : Optional.of(
             ("must be a comma-separated list of %s, %s; each may end in a version, as in"
-                + " apis@v1.35.3")
+                    + " apis@v1.35.3")
                 .formatted(ALL, CHECKS.replace("|", ", ")));
   }
 }

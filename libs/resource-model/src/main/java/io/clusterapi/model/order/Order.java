@@ -64,7 +64,7 @@ public record Order(HasMetadata object, String clusterName, String clusterUID) {
                 Progress.stalled(
                     "WrongCluster",
                     ("spec.clusterUID: Cluster %s has the UID %s; set that UID if you mean this"
-                        + " Cluster")
+                            + " Cluster")
                         .formatted(clusterName, found.uid())));
   }
 

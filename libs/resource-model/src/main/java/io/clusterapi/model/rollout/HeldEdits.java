@@ -79,13 +79,13 @@ public final class HeldEdits {
     if (to.getMinor() < from.getMinor()) {
       return Optional.of(
           ("spec.version %s will be held if a Machine with %s has already joined. %s to the older"
-              + " version, for example with: clusterctl upgrade undo %s")
+                  + " version, for example with: clusterctl upgrade undo %s")
               .formatted(declared, newest, WAY_BACK, cluster));
     }
     return to.getMinor() > from.getMinor() + 1
         ? Optional.of(
             ("spec.version %s skips a minor version, since the Machines run %s. Upgrade to v%d.%d"
-                + " first")
+                    + " first")
                 .formatted(declared, newest, from.getMajor(), from.getMinor() + 1))
         : Optional.empty();
   }

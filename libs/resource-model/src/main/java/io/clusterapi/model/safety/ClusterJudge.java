@@ -224,9 +224,8 @@ final class ClusterJudge {
 
   private Cell checkDeletion() {
     if (cluster.deleting) {
-      return cell(find(Warning, "Deleting",
-          "The cluster is being deleted.",
-          describe()), "running");
+      return cell(
+          find(Warning, "Deleting", "The cluster is being deleted.", describe()), "running");
     }
     if (isUnread(DeletionRequest.class)) {
       return UNKNOWN;
@@ -273,7 +272,7 @@ final class ClusterJudge {
               Warning,
               "RotationRests",
               ("%s is paused after phase %s, so the old credentials still work. Fetch your"
-                  + " kubeconfigs again before you continue.")
+                      + " kubeconfigs again before you continue.")
                   .formatted(subject, phase),
               command("rotate cluster")
                   + (phase.equals(CredentialRotationSpec.TRUST) ? " --to switch" : " --to retire"));
@@ -318,7 +317,7 @@ final class ClusterJudge {
     if (cluster.undatedMachine != null && !tooShort) {
       String why =
           ("The management plane has not read when the certificates of Machine %s expire, so it"
-              + " cannot renew them in time.")
+                  + " cannot renew them in time.")
               .formatted(cluster.undatedMachine);
       return cell(find(Unknown, "CertificatesUnknown", why, describe()), UNKNOWN.text());
     }

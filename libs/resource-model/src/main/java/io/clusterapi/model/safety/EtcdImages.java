@@ -24,8 +24,8 @@ public final class EtcdImages {
     }
     return Optional.of(
         ("KubeadmControlPlane %s would run %s, whose image lacks etcdutl and cannot restore a"
-            + " snapshot. Set %s to 3.6.5-0 or newer, or use a machine image that includes"
-            + " etcdutl.")
+                + " snapshot. Set %s to 3.6.5-0 or newer, or use a machine image that includes"
+                + " etcdutl.")
             .formatted(
                 ClusterGuards.name(controlPlane),
                 tag.isEmpty() ? "the etcd of Kubernetes " + version : "etcd " + tag,

@@ -24,8 +24,7 @@ public enum GoType {
         return Optional.empty();
       }
       return Optional.of(
-          "must be an RFC 3339 time, such as "
-              + nearest(value).asText("2026-01-31T12:00:00Z"));
+          "must be an RFC 3339 time, such as " + nearest(value).asText("2026-01-31T12:00:00Z"));
     }
 
     @Override

@@ -82,8 +82,8 @@ final class Validation {
           FieldError.invalid(path.toString(), value, "must match exactly one schema in oneOf"));
     }
     if (schema.not != null && fits(value, schema.not)) {
-      errors.add(FieldError.invalid(path.toString(), value,
-          "must not match the schema in \"not\""));
+      errors.add(
+          FieldError.invalid(path.toString(), value, "must not match the schema in \"not\""));
     }
   }
 

@@ -96,8 +96,9 @@ record GroupWaits(Facts facts) {
         .findLine(Phrases.NO_WAY_BACK)
         .map(
             line ->
-                Wait.of(Cause.Downgrade,
-                    "The control plane cannot be downgraded to an older version")
+                Wait.of(
+                        Cause.Downgrade,
+                        "The control plane cannot be downgraded to an older version")
                     .detail(
                         line.substring(0, line.indexOf(Phrases.NO_WAY_BACK)) + Phrases.NO_WAY_BACK)
                     .then("Set the newer version again", facts.editSourceOf(plane))

@@ -152,8 +152,7 @@ final class MachineWaits {
     return blocked.map(
         found ->
             found.then(
-                "Repair its instance, or delete the Machine",
-                Facts.kubectl("delete", machine)));
+                "Repair its instance, or delete the Machine", Facts.kubectl("delete", machine)));
   }
 
   private static Optional<Wait> broken(ObjectNode machine) {
@@ -243,8 +242,9 @@ final class MachineWaits {
                       ? "pre-drain."
                       : "pre-terminate.");
           case SuccessorPending ->
-              Wait.of(Cause.SuccessorPending, WHO +
-                  " is kept until the control plane can safely remove it")
+              Wait.of(
+                      Cause.SuccessorPending,
+                      WHO + " is kept until the control plane can safely remove it")
                   .then(Waits.BY_ITSELF, look);
           case Draining ->
               Wait.of(Cause.Draining, WHO + " waits for the Pods to leave its Node")

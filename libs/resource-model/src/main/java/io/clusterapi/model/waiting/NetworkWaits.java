@@ -79,8 +79,7 @@ final class NetworkWaits {
   Wait adviseOnJoin(Wait wait) {
     return wait.cause() == Cause.NodePending && !worksSomewhere && !namedPlugin().isEmpty()
         ? wait.then(
-            "The Node may need the cloud controller manager. To list the charts",
-            listReleases())
+            "The Node may need the cloud controller manager. To list the charts", listReleases())
         : wait;
   }
 
@@ -109,9 +108,8 @@ final class NetworkWaits {
         wait.then(
             "Get the cluster's kubeconfig", facts.clusterctl("get kubeconfig") + " > " + file);
     if (!Set.of("", "none").contains(namedPlugin())) {
-      advised = advised.then(
-          "A Helm chart installs the CNI plugin. To see its state",
-          listReleases());
+      advised =
+          advised.then("A Helm chart installs the CNI plugin. To see its state", listReleases());
     } else if (!worksSomewhere) {
       advised =
           advised.then(

@@ -72,8 +72,9 @@ record OrderWaits(Facts facts) {
         .findFirst()
         .map(
             order ->
-                Wait.of(Cause.OrderHeld, Facts.title(order) +
-                    " was imported from a file, and is held")
+                Wait.of(
+                        Cause.OrderHeld,
+                        Facts.title(order) + " was imported from a file, and is held")
                     .about(order)
                     .since(Facts.created(order))
                     .then("To discard it", Facts.kubectl("delete", order))

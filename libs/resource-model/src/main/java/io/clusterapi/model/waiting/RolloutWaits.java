@@ -107,8 +107,10 @@ final class RolloutWaits {
                 .formatted(policyTitle(), gate.getKey(), gate.getValue()))
         .about(facts.cluster())
         .because(condition)
-        .detail(condition.status().isEmpty() ?
-            "The Cluster does not have this condition" : condition.withReason())
+        .detail(
+            condition.status().isEmpty()
+                ? "The Cluster does not have this condition"
+                : condition.withReason())
         .then("Fix the cause. To continue without this Cluster", facts.clusterctl("rollout skip"));
   }
 
@@ -285,8 +287,9 @@ final class RolloutWaits {
   }
 
   private Wait unclear(String held) {
-    return Wait.of(Cause.PolicyUnclear, held +
-        ", because the Cluster's RolloutPolicy cannot be determined")
+    return Wait.of(
+            Cause.PolicyUnclear,
+            held + ", because the Cluster's RolloutPolicy cannot be determined")
         .about(facts.cluster())
         .then(
             "Correct the policies, or the Cluster's labels and annotations. To list the policies",

@@ -104,9 +104,10 @@ record Trouble(Cause cause, JsonNode object, Reported condition) {
                           .map(one -> Facts.kubectl("describe", one))
                           .orElse(look));
           case CloudAccountMismatch ->
-              Wait.of(cause,
-                  "The provider is using a cloud account that does not contain the resources of "
-                      + who)
+              Wait.of(
+                      cause,
+                      "The provider is using a cloud account that does not contain the resources of "
+                          + who)
                   .then(
                       "Correct the credentials or the endpoint. The machines may still be running,"
                           + " so do not restore or replace them. To see which identity is in use",
@@ -141,13 +142,12 @@ record Trouble(Cause cause, JsonNode object, Reported condition) {
               machine
                   ? Wait.of(cause, "The instance of " + who + " is gone")
                       .then("To have it replaced, delete the Machine", replace)
-                  : Wait.of(cause,
-                      "A cloud resource of " + who + " is gone").then("To see which one", look);
+                  : Wait.of(cause, "A cloud resource of " + who + " is gone")
+                      .then("To see which one", look);
           case KindNotServed ->
               Wait.of(cause, "No provider serves a kind that " + who + " references")
                   .then(
-                      "Run that provider, or reference another kind",
-                      facts.editSourceOf(subject));
+                      "Run that provider, or reference another kind", facts.editSourceOf(subject));
           case ObjectMissing ->
               Wait.of(cause, who + " needs an object that does not exist")
                   .then("Create that object, or reference another", facts.editSourceOf(subject));

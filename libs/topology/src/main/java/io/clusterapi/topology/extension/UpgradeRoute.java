@@ -73,7 +73,7 @@ public record UpgradeRoute(List<String> controlPlane, List<String> workers) {
       if (next.equals(from) || steps.contains(next) || !mayFollow(last, next, mostMinors)) {
         throw new ExtensionFailure(
             ("%s[%d].version: expected a version after %s, with a minor version at most %d higher,"
-                + " found \"%s\"")
+                    + " found \"%s\"")
                 .formatted(field, steps.size(), last, mostMinors, Answers.shorten(next)));
       }
       steps.add(next);

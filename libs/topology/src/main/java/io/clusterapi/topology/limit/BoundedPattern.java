@@ -66,7 +66,7 @@ public final class BoundedPattern {
     if (size > MAX_SIZE || depth > MAX_DEPTH) {
       throw new LimitExceeded(
           ("a regular expression exceeds the limit of %d characters, with its repetitions expanded,"
-              + " or of %d nested groups")
+                  + " or of %d nested groups")
               .formatted(MAX_SIZE, MAX_DEPTH));
     }
   }

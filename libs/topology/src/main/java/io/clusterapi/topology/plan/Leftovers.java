@@ -70,7 +70,9 @@ record Leftovers(List<Unwanted> unwanted, boolean waits) {
     for (String check : current.healthChecks()) {
       if (!wantedChecks.contains(check)) {
         unwanted.add(
-            new Unwanted("MachineHealthCheck", check,
+            new Unwanted(
+                "MachineHealthCheck",
+                check,
                 "neither the ClusterClass nor spec.topology defines it"));
       }
     }

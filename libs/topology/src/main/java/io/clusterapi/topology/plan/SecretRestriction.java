@@ -57,8 +57,8 @@ public record SecretRestriction(String input, String writer) {
       UsedObject secret = findSecrets(planned).get(0);
       throw new TopologyFailure(
           ("%s %s references %s %s/%s, but %s was changed by \"%s\", who lacks permission to read"
-              + " Secrets in that namespace; a user with that permission can review the change"
-              + " and remove the annotation %s")
+                  + " Secrets in that namespace; a user with that permission can review the change"
+                  + " and remove the annotation %s")
               .formatted(
                   planned.path("kind").asText(),
                   Metadata.name(planned),

@@ -40,7 +40,7 @@ public final class VersionCorrection {
         .map(
             newest ->
                 ("cannot be downgraded to %s: a control-plane Machine runs %s; set that version or"
-                    + " a newer one")
+                        + " a newer one")
                     .formatted(wanted, newest));
   }
 

@@ -13,13 +13,14 @@ public final class PlanUnavailable extends ProposalRefused {
 
   static PlanUnavailable ofExternal(String part) {
     return new PlanUnavailable(
-        "The " + part +
-            " of the ClusterClass is external, and a preview does not call runtime extensions.");
+        "The "
+            + part
+            + " of the ClusterClass is external, and a preview does not call runtime extensions.");
   }
 
   static PlanUnavailable ofForeignKind(String kind) {
     return new PlanUnavailable(
-        kind +
-            " is not a built-in kind, and a preview does not read objects of foreign providers.");
+        kind
+            + " is not a built-in kind, and a preview does not read objects of foreign providers.");
   }
 }

@@ -190,8 +190,8 @@ final class Evaluator {
     budget.spend(Budget.STEP);
     if (!(first instanceof Value.Function function)) {
       if (piped || command.values().size() > 1) {
-        throw new TemplateFailure(line, describe(first) +
-            " is not a function and takes no arguments");
+        throw new TemplateFailure(
+            line, describe(first) + " is not a function and takes no arguments");
       }
       return evaluate(first, dot, line);
     }

@@ -218,8 +218,8 @@ final class Lexer {
         case 'x' -> value.appendCodePoint(readHexadecimal(2));
         case 'u' -> value.appendCodePoint(readHexadecimal(4));
         default ->
-            throw new TemplateFailure(line, "\\" + escaped +
-                " is not a valid escape in a quoted string");
+            throw new TemplateFailure(
+                line, "\\" + escaped + " is not a valid escape in a quoted string");
       }
     }
     if (at >= text.length() || text.charAt(at) != '"') {
@@ -232,8 +232,8 @@ final class Lexer {
   private int readHexadecimal(int digits) {
     String code = text.substring(at, Math.min(text.length(), at + digits));
     if (!code.matches("[0-9a-fA-F]{" + digits + "}")) {
-      throw new TemplateFailure(line, digits +
-          " hexadecimal digits must follow in a quoted string");
+      throw new TemplateFailure(
+          line, digits + " hexadecimal digits must follow in a quoted string");
     }
     at += digits;
     return Integer.parseInt(code, 16);

@@ -161,8 +161,7 @@ final class Values {
       return LongStream.range(0, count).mapToObj(i -> entry(i, i)).iterator();
     }
     if (value != null) {
-      throw new TemplateFailure(
-          line, "range expects a list or a map, found " + describe(value));
+      throw new TemplateFailure(line, "range expects a list or a map, found " + describe(value));
     }
     return Collections.emptyIterator();
   }

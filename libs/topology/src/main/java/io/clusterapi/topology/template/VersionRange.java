@@ -82,7 +82,8 @@ final class VersionRange {
       if (!condition.find(end) || condition.start() != end) {
         throw args.failure(
             "expects version constraints such as \">= 1.33.0, < 1.35\", found \""
-                + args.text(0) + '"');
+                + args.text(0)
+                + '"');
       }
       holds &= holds(condition, version);
       considered |= condition.group(5) != null;

@@ -66,7 +66,7 @@ final class SchemaCheck {
         check.errors.add(
             FieldError.unknown(
                 path + "." + keyword.getKey(),
-                    "this keyword is not supported in variable schemas"));
+                "this keyword is not supported in variable schemas"));
       }
     }
     check.checkSchema(schema, path, true);

@@ -39,7 +39,7 @@ class SecretRestrictionTest {
         .isInstanceOf(TopologyFailure.class)
         .hasMessageContainingAll(
             "KubeadmControlPlane shop-",
-            "names Secret default/eu-central-1",
+            "references Secret default/eu-central-1",
             "Cluster default/shop was changed by \"eve\"",
             "remove the annotation " + UsedSecrets.RESTRICTED_BY);
   }
@@ -65,7 +65,7 @@ class SecretRestrictionTest {
         .allSatisfy(
             object ->
                 assertThatThrownBy(() -> restriction.requireUnchanged(object, List.of()))
-                    .hasMessageContaining("names Secret default/" + secret));
+                    .hasMessageContaining("references Secret default/" + secret));
     assertThat(aks.apply()).as("the objects that admission takes from a reader").isNotEmpty();
   }
 

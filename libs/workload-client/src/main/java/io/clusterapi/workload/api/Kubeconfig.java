@@ -186,8 +186,9 @@ record Kubeconfig(
         .map(NamedContext::getContext)
         .filter(Objects::nonNull)
         .findFirst()
-        .orElseThrow(() -> refusal(
-            "current-context does not match any entry of contexts in the kubeconfig"));
+        .orElseThrow(
+            () ->
+                refusal("current-context does not match any entry of contexts in the kubeconfig"));
   }
 
   private static Cluster cluster(Config config, String name) {

@@ -127,8 +127,8 @@ public final class ListAndWatch implements AutoCloseable {
         () -> {
           boolean isShort = System.nanoTime() - startedAt < SHORTEST_WATCH.toNanos();
           if (isShort && lastWatchWasShort) {
-            throw new WorkloadException(Problem.OTHER,
-                "the API server closes every watch immediately");
+            throw new WorkloadException(
+                Problem.OTHER, "the API server closes every watch immediately");
           }
           lastWatchWasShort = isShort;
           watch();

@@ -62,8 +62,9 @@ final class WorkloadProxy {
             .orElseThrow(
                 () ->
                     refusal(
-                        "is not of the form " + FORM +
-                            "; correct it, and percent-encode any user name and password"));
+                        "is not of the form "
+                            + FORM
+                            + "; correct it, and percent-encode any user name and password"));
     if (!allowed.contains(proxy.toString())) {
       throw refusal(
           "names %s, which is not allowed; ask the operator to add it to %s"

@@ -28,8 +28,9 @@ final class Corefile {
     List<Directive> servers = file.block(0);
     if (file.next < file.tokens.size()) {
       throw new CorefileException(
-          "line " + file.tokens.get(file.next).line() +
-              " of the Corefile has an unmatched closing brace");
+          "line "
+              + file.tokens.get(file.next).line()
+              + " of the Corefile has an unmatched closing brace");
     }
     return servers;
   }

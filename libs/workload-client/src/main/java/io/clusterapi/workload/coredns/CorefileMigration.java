@@ -44,7 +44,7 @@ public final class CorefileMigration {
     if (from.isBefore(OLDEST) || !to.isBefore(FIRST_UNKNOWN)) {
       throw new CorefileException(
           ("the Corefile cannot be migrated from CoreDNS %s to %s: migration supports versions from"
-                  + " %s up to, but not including, %s; ")
+                      + " %s up to, but not including, %s; ")
                   .formatted(from, to, OLDEST, FIRST_UNKNOWN)
               + "upgrade CoreDNS yourself and set the annotation "
               + "controlplane.cluster.x-k8s.io/skip-coredns meanwhile");

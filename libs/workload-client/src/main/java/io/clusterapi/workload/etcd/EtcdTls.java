@@ -31,7 +31,7 @@ final class EtcdTls {
     } catch (IOException | RuntimeException e) {
       throw new WorkloadException(
           Problem.OTHER,
-              "the certificates for etcd are not a valid PEM-encoded RSA or EC key pair");
+          "the certificates for etcd are not a valid PEM-encoded RSA or EC key pair");
     }
   }
 

@@ -37,7 +37,7 @@ record ReleaseWorkloads(ApiConnection api, String namespace, boolean jobs) {
     } catch (IOException quotesValues) {
       throw new WorkloadException(
           Problem.OTHER,
-              "a workload of the release cannot be read; set spec.options.wait to false");
+          "a workload of the release cannot be read; set spec.options.wait to false");
     }
   }
 

@@ -61,7 +61,8 @@ class ForeignObjects implements ExtraResource {
     ApiPath path = request.path();
     String method = http.method().name();
     if (!METHODS.contains(method) || (path.collection() && !method.equals("GET"))) {
-      throw ApiFailure.methodNotAllowed("bridge-svc supports only get, apply and delete of single objects");
+      throw ApiFailure.methodNotAllowed(
+          "bridge-svc supports only get, apply and delete of single objects");
     }
     ObjectName name =
         new ObjectName(path.group(), path.resource(), path.namespace().orElseThrow(), path.name());
@@ -83,7 +84,7 @@ class ForeignObjects implements ExtraResource {
                 () ->
                     unavailable(
                         ("the CustomResourceDefinition of %s has no Cluster API contract"
-                            + " label for version %s; use version %s")
+                                + " label for version %s; use version %s")
                             .formatted(name.groupKind(), path.version(), kind.version())));
     String target =
         "/apis/%s/namespaces/%s/%s%s%s"
@@ -150,7 +151,8 @@ class ForeignObjects implements ExtraResource {
     }
     // An apply that does not fit the schema is answered with the value, which may be secret.
     String message =
-        "the host cluster rejected the request: " + reply.message().replaceFirst("(?s), got .*", "");
+        "the host cluster rejected the request: "
+            + reply.message().replaceFirst("(?s), got .*", "");
     // Kubernetes gives RBAC and admission the same code and reason. Only its words differ.
     boolean lacksRight = reply.code() == 403 && message.contains("is forbidden: User");
     throw lacksRight || !Set.of(400, 403, 404, 422).contains(reply.code())

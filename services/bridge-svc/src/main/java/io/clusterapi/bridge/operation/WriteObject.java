@@ -148,7 +148,9 @@ public class WriteObject implements OperationHandler {
         .completionStage(change)
         .ifNoItem()
         .after(WATCH_DELAY)
-        .failWith(() -> waiting("waiting for the host cluster to report the change to " + write.object()));
+        .failWith(
+            () ->
+                waiting("waiting for the host cluster to report the change to " + write.object()));
   }
 
   private static OperationFailure waiting(String message) {

@@ -80,7 +80,10 @@ record ClaimPlan(
     if (claim.paused()) {
       return blocked(
           Report.CURRENT,
-          Note.of(BridgeReason.Paused, "%s will be created when the cluster is no longer paused", claim.object()));
+          Note.of(
+              BridgeReason.Paused,
+              "%s will be created when the cluster is no longer paused",
+              claim.object()));
     }
     ObjectName template = claim.template().get().name();
     Lookup lookup = host.find(template);

@@ -135,7 +135,7 @@ final class ChartArchive {
             || (field.equals("$schema") && !DRAFT.matcher(parser.getText()).matches())) {
           throw ChartFailure.refused(
               ("a values.schema.json of the chart has a %s to another document, in line %d;"
-                  + " publish the chart with a self-contained schema")
+                      + " publish the chart with a self-contained schema")
                   .formatted(field, parser.currentLocation().getLineNr()));
         }
       }

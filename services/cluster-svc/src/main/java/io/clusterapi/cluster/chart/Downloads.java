@@ -217,7 +217,7 @@ final class Downloads {
       if (!proxied) {
         throw ChartFailure.unavailable(
             ("%s leads to the unknown host %s; ask an administrator to add a mirror to"
-                + " capi.addons.mirrors")
+                    + " capi.addons.mirrors")
                 .formatted(source, url.getHost()));
       }
     }
@@ -241,7 +241,7 @@ final class Downloads {
     return ChartFailure.of(
         AddonReason.RepositoryNotAllowed,
         ("%s leads to %s, which is not a public HTTPS server; ask an administrator to add"
-            + " it to capi.addons.allowed-repositories")
+                + " it to capi.addons.allowed-repositories")
             .formatted(source, describe(url)));
   }
 

@@ -119,7 +119,7 @@ public record ReleaseChange(
       throw ChartFailure.of(
           AddonReason.ReleaseConflict,
           ("Namespace %s has chart %s as release %s, but it is ambiguous which release"
-              + " belongs to which HelmChartProxy: set spec.releaseName")
+                  + " belongs to which HelmChartProxy: set spec.releaseName")
               .formatted(declared.namespace(), inputs.chartName(), String.join(" and ", found)));
     }
     return found.stream().findFirst();

@@ -31,7 +31,8 @@ final class FleetGauges {
             .register(metrics);
     names =
         MultiGauge.builder("capi.cluster.waiting")
-            .description("1 for a waiting or failing cluster; only the oldest in each state are reported")
+            .description(
+                "1 for a waiting or failing cluster; only the oldest in each state are reported")
             .register(metrics);
     Gauge.builder("capi.clusters.unread", fleet::countQueued)
         .description("Clusters that this process has yet to read for capi_clusters")

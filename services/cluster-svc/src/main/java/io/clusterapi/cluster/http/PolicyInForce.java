@@ -34,7 +34,7 @@ final class PolicyInForce {
         .recoverWithItem(
             List.of(
                 ("RolloutPolicy %s is not in effect for all its Clusters yet: wait until it"
-                    + " is Ready before you edit them")
+                        + " is Ready before you edit them")
                     .formatted(written.name())));
   }
 

@@ -47,7 +47,7 @@ final class WindowInForce {
         .recoverWithItem(
             List.of(
                 ("MaintenanceWindow %s is not in effect for all its Clusters yet: before"
-                    + " you edit one, wait for its annotation %s")
+                        + " you edit one, wait for its annotation %s")
                     .formatted(written.name(), RolloutAnnotations.STATE)));
   }
 

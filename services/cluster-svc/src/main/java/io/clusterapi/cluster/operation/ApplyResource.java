@@ -157,7 +157,8 @@ class ApplyResource implements OperationHandler {
 
   private static OperationFailure tooLarge(String source, String limit) {
     return OperationFailure.terminal(
-        "InvalidManifest", source + " contains more than " + limit + "; split it into several resources");
+        "InvalidManifest",
+        source + " contains more than " + limit + "; split it into several resources");
   }
 
   private static Map<String, String> ofSecret(Optional<Secret> secret, String name) {

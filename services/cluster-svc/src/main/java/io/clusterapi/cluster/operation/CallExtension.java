@@ -176,7 +176,9 @@ class CallExtension implements OperationHandler {
                                 .stream())
                     .filter(patch -> patch.name.equals(call.patch()))
                     .findFirst()
-                    .orElseThrow(() -> new ExtensionFailure("the patch no longer exists in the ClusterClass")))
+                    .orElseThrow(
+                        () ->
+                            new ExtensionFailure("the patch no longer exists in the ClusterClass")))
         .chain(
             patch ->
                 client.call(

@@ -158,6 +158,9 @@ class ExtendedPlanning {
                 found
                     .map(tree -> Mapper.fromTree(tree, Namespace.class).getMetadata().getLabels())
                     .filter(labels -> ExtensionRegistry.selects(selector, namespace, labels))
-                    .orElseThrow(() -> new ExtensionFailure("its spec.namespaceSelector does not select this namespace")));
+                    .orElseThrow(
+                        () ->
+                            new ExtensionFailure(
+                                "its spec.namespaceSelector does not select this namespace")));
   }
 }

@@ -102,7 +102,9 @@ class ExtensionClient {
             .findFirst();
     if (found.isEmpty()) {
       return Uni.createFrom()
-          .failure(new ExtensionFailure("its ExtensionConfig lists no such handler for the hook " + hook));
+          .failure(
+              new ExtensionFailure(
+                  "its ExtensionConfig lists no such handler for the hook " + hook));
     }
     Handler handler = found.get();
     ObjectNode sent = request.objectNode().setAll(request);

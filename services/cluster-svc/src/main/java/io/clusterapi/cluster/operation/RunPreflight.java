@@ -95,7 +95,9 @@ class RunPreflight implements OperationHandler {
         .map(
             found ->
                 found.orElseThrow(
-                    () -> OperationFailure.terminal("ClusterNotFound", "the Cluster no longer exists")))
+                    () ->
+                        OperationFailure.terminal(
+                            "ClusterNotFound", "the Cluster no longer exists")))
         .chain(
             cluster ->
                 readGroups(cluster)

@@ -83,7 +83,7 @@ class UpdaterCall implements InternalCall {
           .item(
               problem(
                   ("expected one handler, found %s; remove the others, or narrow"
-                      + " spec.namespaceSelector of their ExtensionConfigs")
+                          + " spec.namespaceSelector of their ExtensionConfigs")
                       .formatted(Answers.shorten(String.join(", ", handlers)))));
     }
     String handler = handlers.get(0);

@@ -105,6 +105,6 @@ class RepositoriesTest {
     assertThatThrownBy(() -> allowing(server).fetch(source("oci", ChartServer.LOGIN), "1.9.0"))
         .hasMessageContaining("digest");
     assertThatThrownBy(() -> allowing(server).fetch(source("https", null), "1.9.0"))
-        .hasMessageContaining("more than 4 MiB");
+        .hasMessageContaining("larger than 4 MiB");
   }
 }

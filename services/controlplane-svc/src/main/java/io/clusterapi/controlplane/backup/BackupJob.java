@@ -152,7 +152,7 @@ final class BackupJob {
     if (contents.entries() > mostEntries) {
       throw new BackupFailure(
           ("the management plane has over %d objects and records, which is too many for the"
-              + " heap of controlplane-svc. Raise its memory limit, or capi.local.heap")
+                  + " heap of controlplane-svc. Raise its memory limit, or capi.local.heap")
               .formatted(mostEntries));
     }
     if (!contents.problems().isEmpty()) {

@@ -107,7 +107,8 @@ public record CertificateAuthority(X509Certificate certificate, PrivateKey key) 
       throw new PkiException("tls.key: " + e.getMessage());
     }
     if (certificate.getBasicConstraints() < 0) {
-      throw new PkiException("tls.crt: the certificate is not a CA certificate (CA:TRUE is missing)");
+      throw new PkiException(
+          "tls.crt: the certificate is not a CA certificate (CA:TRUE is missing)");
     }
     if (!KeyMatch.belongTogether(certificate.getPublicKey(), key)) {
       throw new PkiException("tls.key: does not belong to the certificate in tls.crt");

@@ -98,7 +98,8 @@ public final class FolderStore implements ObjectStore {
   private static IOException failure(String act, String name, FileSystemException cause) {
     String reason =
         Objects.requireNonNullElse(
-            cause.getReason(), PlainWords.known(cause).orElse("the file system rejected the operation"));
+            cause.getReason(),
+            PlainWords.known(cause).orElse("the file system rejected the operation"));
     return new IOException("cannot %s %s: %s".formatted(act, name, reason), cause);
   }
 }

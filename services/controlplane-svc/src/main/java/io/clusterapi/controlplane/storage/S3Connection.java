@@ -150,9 +150,8 @@ public final class S3Connection implements AutoCloseable {
   /** The failure's own message may hold bytes that the server sent. */
   private static String explain(Throwable failure) {
     if (failure instanceof ProxyConnectException) {
-      return
-          "the proxy did not connect to spec.s3.endpoint; ask an administrator to check"
-              + " HTTPS_PROXY and NO_PROXY";
+      return "the proxy did not connect to spec.s3.endpoint; ask an administrator to check"
+          + " HTTPS_PROXY and NO_PROXY";
     }
     if (failure instanceof SSLException) {
       return "TLS with spec.s3.endpoint failed; check its host name and spec.s3.caBundle";

@@ -107,7 +107,10 @@ public final class AccountTokens {
         secrets.get().stream()
             .filter(line -> keyId(line).equals(signature.getKeyIdHeaderValue()))
             .findFirst()
-            .orElseThrow(() -> refuse("the token is from another management plane, or its signing key was retired"));
+            .orElseThrow(
+                () ->
+                    refuse(
+                        "the token is from another management plane, or its signing key was retired"));
     signature.setAlgorithmConstraints(ALGORITHM);
     signature.setKey(key(secret));
     try {

@@ -187,8 +187,9 @@ public final class Authentication {
     return host.map(HostUsers::isReady).orElse(true)
         ? ApiFailure.unauthorized()
         : ApiFailure.unavailable(
-            1, "the gateway has just started and cannot authenticate the host cluster's"
-                    + " users yet");
+            1,
+            "the gateway has just started and cannot authenticate the host cluster's"
+                + " users yet");
   }
 
   /** The user of a bearer token; fails with 401, or 503 if it cannot be checked now. */

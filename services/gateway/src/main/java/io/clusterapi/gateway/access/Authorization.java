@@ -145,7 +145,8 @@ public final class Authorization {
   private HostAuthorizer host() {
     return host.orElseThrow(
         () ->
-            new IllegalStateException("the user belongs to a host cluster, but no host cluster is configured"));
+            new IllegalStateException(
+                "the user belongs to a host cluster, but no host cluster is configured"));
   }
 
   private static Future<Void> allow() {

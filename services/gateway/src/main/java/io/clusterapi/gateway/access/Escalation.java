@@ -90,7 +90,10 @@ public final class Escalation {
       Stream.concat(Stream.of(""), authorization.grantedNamespaces(bindings, account).stream())
           .flatMap(
               scope ->
-                  findLack("the ServiceAccount has", authorization.rules(bindings, account, scope), scope)
+                  findLack(
+                      "the ServiceAccount has",
+                      authorization.rules(bindings, account, scope),
+                      scope)
                       .stream())
           .findFirst()
           .ifPresent(
@@ -116,7 +119,7 @@ public final class Escalation {
                         404,
                         "NotFound",
                         ("roleRef of the RoleBinding names the %s %s, which does not exist"
-                            + " in the namespace %s; create it first")
+                                + " in the namespace %s; create it first")
                             .formatted(kind, name, namespace)));
     return findLack("roleRef names the %s %s, which has".formatted(kind, name), rules, namespace);
   }
@@ -138,7 +141,7 @@ public final class Escalation {
         .map(
             read ->
                 ("subjects includes ServiceAccounts of another namespace, but %s; ask a"
-                    + " user who has that permission")
+                        + " user who has that permission")
                     .formatted(read.refusal(user)));
   }
 
@@ -166,7 +169,7 @@ public final class Escalation {
           return Optional.of(
               source
                   + " too many permissions to compare with the user's; use smaller Roles,"
-                        + " or ask a member of "
+                  + " or ask a member of "
                   + User.ADMINS);
         }
         if (held.stream().noneMatch(own -> own.covers(right, rule.except()))) {
@@ -188,7 +191,7 @@ public final class Escalation {
     return added > 0 && total > MOST_ENTRIES
         ? Optional.of(
             ("the ServiceAccounts, Roles and RoleBindings of the namespace would have %d"
-                + " entries, but at most %d are allowed; delete some")
+                    + " entries, but at most %d are allowed; delete some")
                 .formatted(total, MOST_ENTRIES))
         : Optional.empty();
   }

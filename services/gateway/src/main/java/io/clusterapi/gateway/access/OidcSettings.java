@@ -92,7 +92,7 @@ public record OidcSettings(
       throw new IllegalStateException(
           key
               + ": expected https://HOST/... (http only for this machine's own"
-                    + " addresses), found \""
+              + " addresses), found \""
               + text
               + "\"");
     }

@@ -75,8 +75,7 @@ public record TokenRequests(Authorization authorization, AccountTokens tokens) {
     }
     if (spec.hasNonNull("boundObjectRef")) {
       throw refuse(
-          "spec.boundObjectRef",
-          "a token is bound only to its ServiceAccount; omit the field");
+          "spec.boundObjectRef", "a token is bound only to its ServiceAccount; omit the field");
     }
     JsonNode audiences = spec.path("audiences");
     if (spec.hasNonNull("audiences")
@@ -121,7 +120,8 @@ public record TokenRequests(Authorization authorization, AccountTokens tokens) {
         || value.asLong() > LONGEST) {
       throw refuse(
           "spec.expirationSeconds",
-          "expected %d (10 minutes) to %d (366 days), found %s".formatted(SHORTEST, LONGEST, value));
+          "expected %d (10 minutes) to %d (366 days), found %s"
+              .formatted(SHORTEST, LONGEST, value));
     }
     return value.asLong();
   }

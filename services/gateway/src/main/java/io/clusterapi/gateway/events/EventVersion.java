@@ -35,7 +35,7 @@ final class EventVersion {
         || text.charAt(0) != '1') {
       throw ApiFailure.expired(
           ("resourceVersion %s is not valid for events: list them again and watch from the"
-              + " list's resourceVersion")
+                  + " list's resourceVersion")
               .formatted(text));
     }
     for (Owner owner : Owner.values()) {

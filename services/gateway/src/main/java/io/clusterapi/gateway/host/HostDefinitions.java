@@ -73,7 +73,7 @@ final class HostDefinitions implements CollectionListener {
           503,
           "ServiceUnavailable",
           ("%s leaves %s to the host cluster: use its API server, and delete its"
-              + " APIService %s.%s if that still points to the gateway")
+                  + " APIService %s.%s if that still points to the gateway")
               .formatted(LeftVersions.KEY, path.apiVersion(), path.version(), path.group()));
     }
     List<String> warnings = List.of();
@@ -138,7 +138,8 @@ final class HostDefinitions implements CollectionListener {
     if (answer.code() == 403) {
       LOG.errorf(
           "cannot read the versions of CRD %s, so the gateway assumes that its"
-              + " APIServices hide them all: %s", name, answer.message());
+              + " APIServices hide them all: %s",
+          name, answer.message());
       served.forEach(version -> conflicts.add(group(name) + "/" + version));
     }
     conflicts.removeIf(LeftVersions.ofProcess()::contains);

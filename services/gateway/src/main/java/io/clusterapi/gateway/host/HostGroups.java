@@ -48,7 +48,7 @@ public final class HostGroups {
       if (left.displaces(provider) && owners.present().contains(provider.owner())) {
         throw new IllegalStateException(
             ("%s leaves the kinds of %s to the host cluster (%s), but %s is set: remove"
-                + " one of the two settings")
+                    + " one of the two settings")
                 .formatted(
                     LeftVersions.KEY,
                     provider.owner().service(),

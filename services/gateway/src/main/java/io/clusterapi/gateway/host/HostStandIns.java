@@ -82,7 +82,8 @@ final class HostStandIns implements CollectionListener {
     }
     String problem = answer == null ? "the host cluster does not answer" : answer.message();
     if (!problem.equals(lastProblem)) {
-      LOG.warnf("cannot create the placeholder CRD %s, which other tools expect: %s", name, problem);
+      LOG.warnf(
+          "cannot create the placeholder CRD %s, which other tools expect: %s", name, problem);
     }
     lastProblem = problem;
     missing.add(name);

@@ -149,7 +149,8 @@ public final class InstallationReader {
     if (!fresh && !from.equals(installation.resourceVersion())) {
       response.write(
           shaping.event(
-              "ERROR", ApiFailure.expired("the installed services have changed: list again").status()));
+              "ERROR",
+              ApiFailure.expired("the installed services have changed: list again").status()));
       response.end();
       return;
     }

@@ -59,7 +59,8 @@ class IntakeTopics {
       // Quarkus prints only the message of this exception.
       throw new ConfigurationException(e.getMessage());
     } catch (TimeoutException e) {
-      LOG.warnf("Kafka does not answer; until it does, manifests are accepted only through the HTTP API");
+      LOG.warnf(
+          "Kafka does not answer; until it does, manifests are accepted only through the HTTP API");
       tryAgain();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -202,7 +202,9 @@ final class ManifestApplier {
     Kind kind = requireKind(object);
     if (object.name().isEmpty()) {
       throw ApiFailure.of(
-          422, "Invalid", "metadata.name: Required value: every object in a submission needs a name");
+          422,
+          "Invalid",
+          "metadata.name: Required value: every object in a submission needs a name");
     }
     String namespace = object.namespace().isEmpty() ? submission.namespace() : object.namespace();
     String version = object.apiVersion().substring(object.apiVersion().indexOf('/') + 1);

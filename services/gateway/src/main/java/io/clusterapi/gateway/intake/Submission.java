@@ -137,7 +137,7 @@ record Submission(
       }
       throw new Unreadable(
           ("expected a ManifestSubmitted as defined in schemas/asyncapi.yaml, found a %s"
-              + " with other fields")
+                  + " with other fields")
               .formatted(writer.getName()));
     } catch (EventCodec.UnreadableEvent e) {
       throw new Unreadable(e.getMessage());

@@ -36,7 +36,8 @@ import java.util.stream.Stream;
 /** Makes one check. The provider gets only objects that the user may write or read. It blocks. */
 final class Checking {
   private static final int MAX_GROUPS = 50;
-  private static final String CORRECT = "Correct the object, or request the permission that it needs";
+  private static final String CORRECT =
+      "Correct the object, or request the permission that it needs";
   private static final String AGAIN = "Fix the errors, and run the check again";
 
   private final UserView view;
@@ -82,7 +83,8 @@ final class Checking {
     } catch (ProposalRefused | TopologyFailure e) {
       findings.add(
           new FieldRef(whole.kind(), whole.name(), "spec.topology")
-              .failed(Subjects.MANIFEST, e.getMessage(), "Correct the Cluster or its ClusterClass"));
+              .failed(
+                  Subjects.MANIFEST, e.getMessage(), "Correct the Cluster or its ClusterClass"));
     }
     return findings;
   }

@@ -73,7 +73,8 @@ public final class Checks implements Endpoint {
                 one ->
                     Planning.kindOf(one).equals("Cluster")
                         && !CheckRequest.isSearchable(Planning.nameOf(one)))) {
-      throw ApiFailure.badRequest("search: allowed only for a Cluster that clusterctl qualify creates");
+      throw ApiFailure.badRequest(
+          "search: allowed only for a Cluster that clusterctl qualify creates");
     }
     List<Finding> findings =
         new Checking(new UserView(services, user), namespace, search, providers).run(manifests);

@@ -79,7 +79,7 @@ public final class ClusterWaits implements Endpoint {
     ApiFailure refusal =
         ApiFailure.badRequest(
             ("expected a timestamp in \"at\", and in \"objects\" the Cluster and at most"
-                + " %d objects as returned by the API")
+                    + " %d objects as returned by the API")
                 .formatted(MAX_OBJECTS));
     if (objects.size() > MAX_OBJECTS || !objects.valueStream().allMatch(JsonNode::isObject)) {
       throw refusal;

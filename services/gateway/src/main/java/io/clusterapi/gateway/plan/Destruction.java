@@ -118,8 +118,9 @@ final class Destruction {
         .forEach(
             manager ->
                 plan.note(
-                    manager + " manages the Cluster. Remove it from Git, or it will be"
-                            + " recreated as an empty cluster."));
+                    manager
+                        + " manages the Cluster. Remove it from Git, or it will be"
+                        + " recreated as an empty cluster."));
     if (Protection.isOn(cluster)) {
       plan.note(
           "The deletion waits while the Cluster has the annotation " + Protection.ANNOTATION + ".");

@@ -83,7 +83,9 @@ final class Planning {
     try {
       step.run();
     } catch (UserView.Hidden hidden) {
-      plan.markIncomplete("The plan omits effects on objects that you have no permission to read: " + hidden.getMessage());
+      plan.markIncomplete(
+          "The plan omits effects on objects that you have no permission to read: "
+              + hidden.getMessage());
     }
   }
 
@@ -240,7 +242,8 @@ final class Planning {
       }
     }
     if (written.stream().anyMatch(object -> kindOf(object).equals("ClusterClass"))) {
-      plan.markIncomplete("Other Clusters that use the ClusterClass change too. See: clusterctl topology plan");
+      plan.markIncomplete(
+          "Other Clusters that use the ClusterClass change too. See: clusterctl topology plan");
     }
   }
 

@@ -29,7 +29,8 @@ record ProposedWrite(String method, Kind kind, String version, String name, Json
    */
   static List<ProposedWrite> readAll(JsonNode changes) {
     if (!changes.isArray() || changes.isEmpty() || changes.size() > MAX_WRITES) {
-      throw ApiFailure.badRequest("changes: expected a list of 1 to %d writes".formatted(MAX_WRITES));
+      throw ApiFailure.badRequest(
+          "changes: expected a list of 1 to %d writes".formatted(MAX_WRITES));
     }
     List<ProposedWrite> writes = new ArrayList<>();
     Set<String> objects = new HashSet<>();

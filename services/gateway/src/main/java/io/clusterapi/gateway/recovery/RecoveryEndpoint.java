@@ -84,7 +84,7 @@ public final class RecoveryEndpoint implements Endpoint {
           409,
           "Conflict",
           ("these services run an older release that cannot republish its state to Kafka:"
-              + " %s. Finish the upgrade first")
+                  + " %s. Finish the upgrade first")
               .formatted(String.join(", ", before.older())));
     }
     return coordinator

@@ -59,7 +59,8 @@ public final class AccessRights implements UserReview {
       if (!spec.path("user").asText().equals(user.name())) {
         return Future.failedFuture(
             change.forbid(
-                "spec.user must be your own user name, \"%s\"; omit the field".formatted(user.name())));
+                "spec.user must be your own user name, \"%s\"; omit the field"
+                    .formatted(user.name())));
       }
       String namespace = change.call().namespace();
       String role = spec.path("role").asText();
@@ -84,7 +85,7 @@ public final class AccessRights implements UserReview {
         user.ofHost()
             ? "a role with that permission"
             : ("a Role with that permission, or a grant with \"access: [%s]\""
-                  + " (capi.gateway.roles-file)")
+                    + " (capi.gateway.roles-file)")
                 .formatted(assume.name());
     return "spec.role is %s, but %s; the user needs %s"
         .formatted(assume.name(), assume.refusal(user), remedy);

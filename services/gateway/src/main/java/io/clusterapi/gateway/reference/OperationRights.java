@@ -57,11 +57,14 @@ public final class OperationRights implements UserReview {
           List.of(Power.PREPARE_UPGRADE));
 
   private enum Power {
-    READ_ALL_KEYS("spec decides where the certificates and credentials of the namespace's Clusters"
+    READ_ALL_KEYS(
+        "spec decides where the certificates and credentials of the namespace's Clusters"
             + " are stored"),
-    READ_KEYS("a snapshot contains the certificates and credentials of the Cluster in spec.clusterName"),
+    READ_KEYS(
+        "a snapshot contains the certificates and credentials of the Cluster in spec.clusterName"),
     DESTROY_CONTROL_PLANE("it destroys the control plane of the Cluster in spec.clusterName"),
-    REPLACE_KEYS("it replaces the certificates, credentials and Machines of the Cluster in"
+    REPLACE_KEYS(
+        "it replaces the certificates, credentials and Machines of the Cluster in"
             + " spec.clusterName"),
     DELETE_CLUSTER("it deletes the Cluster in spec.clusterName"),
     HOLD_CLUSTERS("spec decides when the namespace's Clusters roll out their changes"),
@@ -216,7 +219,8 @@ public final class OperationRights implements UserReview {
       }
       String cause =
           keepsSpecAndStatus(change)
-              ? findOrderInMetadata(change).orElseThrow() + " needs the same permissions as the spec: "
+              ? findOrderInMetadata(change).orElseThrow()
+                  + " needs the same permissions as the spec: "
               : "";
       return findRefusal(change.call(), findReach(change.object().path("spec")))
           .compose(

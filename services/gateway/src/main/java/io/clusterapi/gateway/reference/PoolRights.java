@@ -114,7 +114,7 @@ public final class PoolRights implements UserReview {
                       : Future.failedFuture(
                           change.forbid(
                               ("spec names the address pool %s, but %s; the user needs"
-                                  + " that permission")
+                                      + " that permission")
                                   .formatted(right.name(), right.refusal(user)))));
     }
   }

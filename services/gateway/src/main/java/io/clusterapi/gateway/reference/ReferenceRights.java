@@ -118,7 +118,7 @@ public final class ReferenceRights implements UserReview {
           user.ofHost()
               ? "a role with that permission"
               : "a Role with that permission, or a grant with \"secrets: read\""
-                    + " (capi.gateway.roles-file)";
+                  + " (capi.gateway.roles-file)";
       return authorization
           .allows(user, right)
           .compose(

@@ -88,7 +88,7 @@ public final class FeatureLevels implements Endpoint {
     if (!wanted.isInt() || wanted.asInt() < Features.FIRST_LEVEL || wanted.asInt() > newest) {
       throw ApiFailure.badRequest(
           ("level: expected a number from %d to %d, the newest level that the gateway"
-              + " knows; found %s")
+                  + " knows; found %s")
               .formatted(Features.FIRST_LEVEL, newest, wanted.isNumber() ? wanted : "no number"));
     }
     int level = wanted.asInt();
@@ -114,7 +114,7 @@ public final class FeatureLevels implements Endpoint {
           409,
           "Conflict",
           ("processes that do not support feature level %d are still running (services:"
-              + " %s); wait until the rollout has finished")
+                  + " %s); wait until the rollout has finished")
               .formatted(level, String.join(", ", behind)));
     }
   }
@@ -131,8 +131,8 @@ public final class FeatureLevels implements Endpoint {
           409,
           "Conflict",
           ("these objects need a feature level above %d: %s. Remove these fields and"
-              + " objects, or use --force: an older version keeps them, but does not act on"
-              + " them")
+                  + " objects, or use --force: an older version keeps them, but does not act on"
+                  + " them")
               .formatted(level, String.join("; ", users)));
     }
   }

@@ -92,7 +92,7 @@ public final class MoveSteps {
                               kind.plural(),
                               entry.path("name").asText(),
                               ("only a member of %s may restore ServiceAccounts and RBAC"
-                                  + " objects; run the command as such a user")
+                                      + " objects; run the command as such a user")
                                   .formatted(User.ADMINS));
                         }));
     // The service gets exactly the fields that were checked.

@@ -146,7 +146,9 @@ class AccountTokensTest {
     secrets = List.of(NEW);
     assertThat(authentication.findByToken(younger).result()).isEqualTo(CI);
     assertFails(
-        authentication.findByToken(token), 401, "from another management plane, or its signing key was retired");
+        authentication.findByToken(token),
+        401,
+        "from another management plane, or its signing key was retired");
   }
 
   @Test

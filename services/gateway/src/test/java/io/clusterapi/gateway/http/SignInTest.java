@@ -134,7 +134,8 @@ class SignInTest {
         .startsWith("__Host-capi-session-")
         .contains("Secure", "HTTPOnly", "SameSite=Strict", "Max-Age=28800");
     assertThat(Browser.of(signedIn).list(first, "any").code()).isEqualTo(200);
-    assertThat(signIn(first, "link", secret).message()).contains("was already used, or has expired");
+    assertThat(signIn(first, "link", secret).message())
+        .contains("was already used, or has expired");
     assertThat(GATEWAYS.get(1).audited).contains("root create sessions 201");
   }
 

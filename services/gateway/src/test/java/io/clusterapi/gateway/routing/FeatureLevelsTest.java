@@ -60,7 +60,8 @@ class FeatureLevelsTest {
 
     assertThat(post(ADMIN, "{}").result().body().path("highest").asInt()).isOne();
     assertThat(post(ADMIN, "{\"level\":2,\"force\":true}").cause())
-        .hasMessageContaining("do not support feature level 2 are still running (services: machine)");
+        .hasMessageContaining(
+            "do not support feature level 2 are still running (services: machine)");
     assertThat(storedLevels()).containsOnly(1);
 
     machines.put("highest", 2);

@@ -66,8 +66,8 @@ public final class AwsInheritance implements Inheritance {
             () ->
                 refusal(
                     ("spec.providerID is %s, but AWS has no such instance for cluster %s."
-                        + " Check the credentials of the target management plane, or delete the"
-                        + " Machine")
+                            + " Check the credentials of the target management plane, or delete the"
+                            + " Machine")
                         .formatted(upstreamObject.providerId(), upstreamObject.owner().cluster())));
   }
 
@@ -86,7 +86,7 @@ public final class AwsInheritance implements Inheritance {
                 () ->
                     refusal(
                         ("spec.network.vpc.id is \"%s\", but AWS has no such VPC. Give the"
-                            + " target management plane credentials for the VPC's AWS account")
+                                + " target management plane credentials for the VPC's AWS account")
                             .formatted(id)));
     if (!isOwned(upstreamObject, vpc.tags())) {
       return List.of();
@@ -297,7 +297,7 @@ public final class AwsInheritance implements Inheritance {
         .map(
             id ->
                 ("refers to %s, which this provider does not use and would never"
-                    + " delete.\nRemove it from AWS and from the AWSCluster.")
+                        + " delete.\nRemove it from AWS and from the AWSCluster.")
                     .formatted(id))
         .toList();
   }

@@ -94,7 +94,7 @@ final class ClusterReporting {
                 Severity.Info,
                 "WaitForControlPlane",
                 ("waiting for KubeadmControlPlane %s: the load balancer needs its bindPort"
-                    + " as the target port")
+                        + " as the target port")
                     .formatted(name))
             .summarize(AwsConditions.OF_CLUSTERS)
             .list();

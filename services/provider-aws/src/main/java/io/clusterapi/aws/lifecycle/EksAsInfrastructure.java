@@ -56,7 +56,8 @@ public final class EksAsInfrastructure implements ClusterPlanner {
         Act.newBuilder()
             .setReason(LifecycleReason.AdoptedByCluster.name())
             .setMessage(
-                "Cluster %s references this object as its infrastructure".formatted(snapshot.cluster()))
+                "Cluster %s references this object as its infrastructure"
+                    .formatted(snapshot.cluster()))
             .build();
     InfraClusterObserved observed =
         (InfraClusterObserved)

@@ -54,7 +54,7 @@ public final class FargateProfileController
       return Optional.of(
           refused(
               ("spec.clusterName: expected a Cluster with an AWSManagedControlPlane, found"
-                  + " %s, which has none")
+                      + " %s, which has none")
                   .formatted(snapshot.cluster())));
     }
     if (!InfraContract.isClusterProvisioned(cluster)) {

@@ -167,7 +167,8 @@ public final class NodeadmController implements Controller<NodeadmConfig> {
     if (!Marks.hasFinalizer(config, FINALIZER)) {
       Marks.addFinalizer(config, FINALIZER);
       scope.because(
-          Note.of(LifecycleReason.FinalizerAdded,
+          Note.of(
+              LifecycleReason.FinalizerAdded,
               "Added a finalizer to clean up the bootstrap data Secret"));
     }
     NodeadmConfigSpec spec =
@@ -237,8 +238,8 @@ public final class NodeadmController implements Controller<NodeadmConfig> {
       carryOut(graph(scope).remove(), scope);
       if (scope.memory().empty()) {
         Marks.removeFinalizer(scope.object(), FINALIZER);
-        scope.because(Note.of(LifecycleReason.FinalizerRemoved,
-            "The bootstrap data Secret was deleted"));
+        scope.because(
+            Note.of(LifecycleReason.FinalizerRemoved, "The bootstrap data Secret was deleted"));
       }
     }
   }

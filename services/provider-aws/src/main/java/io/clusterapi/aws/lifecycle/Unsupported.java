@@ -89,8 +89,8 @@ final class Unsupported {
                 refuse(
                     AwsConditions.LOAD_BALANCER,
                     ("spec.controlPlaneLoadBalancer.loadBalancerType: the type of the"
-                        + " existing load balancer cannot change to %s: restore the previous"
-                        + " value")
+                            + " existing load balancer cannot change to %s: restore the previous"
+                            + " value")
                         .formatted(type)));
   }
 
@@ -110,7 +110,7 @@ final class Unsupported {
         ? refuse(
             AwsConditions.LOAD_BALANCER,
             ("%s.name: the primary load balancer already has the name %s: remove the"
-                + " secondary one, and add it with another name")
+                    + " secondary one, and add it with another name")
                 .formatted(Balancer.SECONDARY.field(), name))
         : Optional.empty();
   }
@@ -126,7 +126,7 @@ final class Unsupported {
                 refuse(
                     AwsConditions.LOAD_BALANCER,
                     ("%s.additionalListeners[%d].port: the Kubernetes API already uses this"
-                        + " port: choose another")
+                            + " port: choose another")
                         .formatted(which.field(), port)));
   }
 
@@ -138,7 +138,7 @@ final class Unsupported {
         ? refuse(
             AwsConditions.SUBNETS,
             ("spec.network.vpc.cidrBlock: %s is too small for the default subnets in this"
-                + " number of zones: declare spec.network.subnets")
+                    + " number of zones: declare spec.network.subnets")
                 .formatted(ClusterParts.vpcCidr(cluster)))
         : Optional.empty();
   }
@@ -182,7 +182,7 @@ final class Unsupported {
         return refuse(
             AwsConditions.SECURITY_GROUPS,
             ("spec.network.securityGroupOverrides.%s: the machines use %s, which cannot"
-                + " change: restore the previous value")
+                    + " change: restore the previous value")
                 .formatted(role, used.id()));
       }
     }

@@ -21,7 +21,7 @@ final class UnsupportedIpv6 {
       return Unsupported.refuse(
           AwsConditions.VPC,
           ("spec.network.vpc.ipv6: the cluster was created %s IPv6, and a change is not"
-              + " supported: %s")
+                  + " supported: %s")
               .formatted(enabled ? "without" : "with", enabled ? "leave it out" : "set it again"));
     }
     return Optional.empty();

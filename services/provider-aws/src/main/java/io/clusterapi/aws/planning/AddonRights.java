@@ -51,7 +51,7 @@ public final class AddonRights {
                     "The control plane's IAM role has the permissions that the add-ons need")
                 : question.unknown(
                     ("The add-ons need %s, which the instance profile %s does not allow on"
-                        + " all resources")
+                            + " all resources")
                         .formatted(Complaints.list(new TreeSet<>(denied)), profile),
                     remedy));
   }

@@ -111,7 +111,8 @@ public final class AwsQuotas {
         new Question(Subjects.QUOTA, launches.field(), "Look up the quota in AWS Service Quotas");
     Finding unknown =
         question.unknown(
-            "Not checked. No vCPU quota is known for the instance type " + launches.type(), question.remedy());
+            "Not checked. No vCPU quota is known for the instance type " + launches.type(),
+            question.remedy());
     return new Probe<>(
         question,
         account,

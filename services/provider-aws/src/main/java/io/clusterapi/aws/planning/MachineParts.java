@@ -380,15 +380,15 @@ public final class MachineParts {
     if (!zones.isEmpty()) {
       return Optional.of(
           ("This API server would run in %s, but the load balancer forwards only to %s: add"
-              + " a subnet in that zone to spec.controlPlaneLoadBalancer.subnets of the"
-              + " AWSCluster")
+                  + " a subnet in that zone to spec.controlPlaneLoadBalancer.subnets of the"
+                  + " AWSCluster")
               .formatted(zones.get(0), String.join(", ", Balancer.PRIMARY.zones(clusterParts))));
     }
     boolean isPublic = Boolean.TRUE.equals(spec.publicIP);
     return Optional.of(
         ("spec.publicIP is %s, and the cluster has no %s subnet%s: add one to its"
-            + " spec.network.subnets, or replace the Machine with one that can use a listed"
-            + " subnet")
+                + " spec.network.subnets, or replace the Machine with one that can use a listed"
+                + " subnet")
             .formatted(
                 isPublic,
                 isPublic ? "public" : "private",

@@ -155,8 +155,8 @@ public final class NodeGroupParts {
         .map(
             kept ->
                 ("spec.failureDomains of the MachinePool: found %s, but EKS keeps a node"
-                    + " group in its original zones, %s: set those zones again, or create"
-                    + " another pool")
+                        + " group in its original zones, %s: set those zones again, or create"
+                        + " another pool")
                     .formatted(String.join(", ", wanted), String.join(", ", kept)));
   }
 

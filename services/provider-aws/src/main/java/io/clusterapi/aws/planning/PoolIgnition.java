@@ -47,13 +47,14 @@ record PoolIgnition(AWSMachinePool pool, S3Bucket bucket, Parts clusterParts, Po
       return Optional.of(
           field
               + "cannot use presigned URLs, which would expire in the launch template:"
-                    + " replace presignedURLDuration of the AWSCluster with instance profiles,"
-                    + " or use UnencryptedUserData");
+              + " replace presignedURLDuration of the AWSCluster with instance profiles,"
+              + " or use UnencryptedUserData");
     }
     return BucketParts.nodeFolder(bucket, clusterParts).isPresent()
         ? Optional.empty()
         : Optional.of(
-            field + "is waiting for the bucket: see the condition S3BucketCreated of the AWSCluster");
+            field
+                + "is waiting for the bucket: see the condition S3BucketCreated of the AWSCluster");
   }
 
   /** The object of the current revision; empty if the bucket is not used. Needs no obstacle. */

@@ -274,7 +274,7 @@ public final class PoolParts {
         .map(
             zone ->
                 ("%s: the cluster has no subnet of type %s in %s: use a failure domain of"
-                    + " the AWSCluster")
+                        + " the AWSCluster")
                     .formatted(field, type, zone))
         .or(
             () ->

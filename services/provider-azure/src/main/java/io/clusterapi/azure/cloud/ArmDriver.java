@@ -164,8 +164,9 @@ abstract class ArmDriver implements PartDriver {
             taken -> {
               if (taken) {
                 throw AzureFailures.exception(
-                    Category.ENDED, "", id +
-                        " was deleted, and a resource with another owner now has its name");
+                    Category.ENDED,
+                    "",
+                    id + " was deleted, and a resource with another owner now has its name");
               }
             });
   }
@@ -203,7 +204,8 @@ abstract class ArmDriver implements PartDriver {
         Category.NOT_YET,
         "",
         ("Azure is still updating %s; the provider waits before it removes settings that are no"
-                + " longer declared").formatted(id));
+                + " longer declared")
+            .formatted(id));
   }
 
   private PartOutcome underWay(String id, ObjectNode found) {

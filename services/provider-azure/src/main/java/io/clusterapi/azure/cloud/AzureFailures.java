@@ -201,7 +201,8 @@ public final class AzureFailures {
     String owner =
         cluster.isEmpty()
             ? "If nobody needs it, delete it. Otherwise"
-            : "It was created for a cluster named %s. If that cluster still needs it,".formatted(cluster);
+            : "It was created for a cluster named %s. If that cluster still needs it,"
+                .formatted(cluster);
     return exception(
         Category.INVALID,
         "",

@@ -55,8 +55,9 @@ final class PeeringDriver extends DocumentDriver {
       PartWatchRequest part, ObjectNode found, Map<String, String> attributes, boolean compare) {
     return compare && found.at("/properties/peeringState").asText().equals("Disconnected")
         ? Sighting.broken(
-            part.id(), "Disconnected",
-                "The remote side of peering %s was deleted".formatted(part.id()))
+            part.id(),
+            "Disconnected",
+            "The remote side of peering %s was deleted".formatted(part.id()))
         : super.judged(part, found, attributes, compare);
   }
 }

@@ -48,8 +48,8 @@ final class Registration {
                     Category.UNAUTHORIZED,
                     "MissingSubscriptionRegistration",
                     ("Subscription %s is not registered for %s, and %s lacks permission to"
-                             + " register it: run az provider register --namespace %s"
-                             + " --subscription %s")
+                            + " register it: run az provider register --namespace %s"
+                            + " --subscription %s")
                         .formatted(
                             subscription,
                             service,

@@ -83,8 +83,9 @@ final class ScaleSetDriver implements PartDriver {
     ScaleSet wanted = attempt.parameters(ScaleSet.class);
     if (wanted.model() == null) {
       throw AzureFailures.exception(
-          Category.NOT_YET, "",
-              "Waiting for spec.template.vmSize to be validated before creating the scale set");
+          Category.NOT_YET,
+          "",
+          "Waiting for spec.template.vmSize to be validated before creating the scale set");
     }
     return withAccess(FoundScaleSet.first(wanted), wanted.model(), attempt)
         .invoke(body -> WindowsSetup.addPassword(body.withObject(OS_PROFILE)))

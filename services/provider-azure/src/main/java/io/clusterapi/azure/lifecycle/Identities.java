@@ -52,8 +52,7 @@ public final class Identities {
     if (identity.isEmpty()) {
       return refuse(
           "CredentialsNotFound",
-          "AzureClusterIdentity %s does not exist: apply it"
-              .formatted(reference.name));
+          "AzureClusterIdentity %s does not exist: apply it".formatted(reference.name));
     }
     AllowedNamespaces allowed = identity.get().getSpec().allowedNamespaces;
     return allowed != null && NamespacePermission.permits(allowed.list, allowed.selector, snapshot)

@@ -64,8 +64,8 @@ public final class PoolMachineViews implements ClusterPlanner {
         }
       }
     }
-    Note ended = Note.of(LifecycleReason.InstancesListed,
-        "The instance is no longer in its scale set");
+    Note ended =
+        Note.of(LifecycleReason.InstancesListed, "The instance is no longer in its scale set");
     left.values().stream()
         .filter(view -> Marks.owner(view, OWNER).isPresent() && !Marks.deleting(view))
         .forEach(view -> effects.add(new Effect.Delete(view, ended)));

@@ -290,7 +290,8 @@ class AgentPoolTest extends PoolContract<AgentPoolFixture> {
     PoolRun counted = start("counted", USER + "count: 3", 1);
     publishOwner("counted", same -> {});
     counted.untilSaid("spec.resources[0].spec.count is 3, but MachinePool counted declares 1");
-    new PoolRun(run, agentPool("other", "stray", USER)).untilSaid("references ManagedCluster other");
+    new PoolRun(run, agentPool("other", "stray", USER))
+        .untilSaid("references ManagedCluster other");
     assertThat(writes()).isZero();
 
     PoolRun pool = start("work", USER, 1);

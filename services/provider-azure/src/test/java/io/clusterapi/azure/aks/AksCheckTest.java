@@ -108,7 +108,7 @@ class AksCheckTest extends CheckContract<AgentPoolFixture> {
 
   private static void assertEnded(List<Finding> findings, String place, String words) {
     assertFailed(findings.subList(0, 1), place, words);
-    assertUnknown(findings.subList(1, findings.size()), Subjects.CLOUD, "left out");
+    assertUnknown(findings.subList(1, findings.size()), Subjects.CLOUD, "skipped");
   }
 
   @Test
@@ -169,7 +169,10 @@ class AksCheckTest extends CheckContract<AgentPoolFixture> {
         PLANE + "version",
         "does not offer 1.35.99");
     assertFailed(check(files("", "vmSize: Standard_Z9")), size, "Standard_Z9");
-    assertFailed(check(files("location: westus", "availabilityZones: ['2']")), size, "does not offer zone 2");
+    assertFailed(
+        check(files("location: westus", "availabilityZones: ['2']")),
+        size,
+        "does not offer zone 2");
     assertFailed(
         check(files("", "vmSize: Standard_A4_v2, osDiskType: Ephemeral")), size, "osDiskType");
   }

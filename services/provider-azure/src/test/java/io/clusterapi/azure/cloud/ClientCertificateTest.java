@@ -100,7 +100,7 @@ class ClientCertificateTest {
             () ->
                 ClientCertificate.read(
                     block("ENCRYPTED PRIVATE KEY", key) + block("CERTIFICATE", certificate)))
-        .hasMessageContaining("pass phrase")
+        .hasMessageContaining("passphrase")
         .hasMessageNotContaining(Base64.getEncoder().encodeToString(key).substring(0, 20));
     assertThatThrownBy(
             () ->

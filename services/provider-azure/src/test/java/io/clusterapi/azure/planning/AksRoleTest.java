@@ -34,7 +34,9 @@ class AksRoleTest {
 
   @Test
   void aClassThatPatchesTheIdentityOfAnAksClusterMayAssignNoRoles() throws IOException {
-    String patches = "{kind: ClusterClass, spec: {patches: ['identity: {type: SystemAssigned}']}}";
+    String patches =
+        "{kind: ClusterClass, spec: {patches: [{definitions: [{jsonPatches: [{path: /spec,"
+            + " valueFrom: {template: 'identity: {type: SystemAssigned}'}}]}]}]}}";
     assertThat(role(patches, "{kind: AzureASOManagedControlPlaneTemplate}")).isEqualTo(role(PLANE));
     assertThat(role(patches, "{kind: AzureClusterTemplate}").toString())
         .contains("roleAssignments/write");

@@ -196,7 +196,7 @@ final class LoadBalancerDriver extends ContainerDriver {
   protected Sighting judge(String id, JsonNode container) {
     return container.path("State").asText().equals("running")
         ? Sighting.of(id, Presence.READY, Map.of())
-        : Sighting.drift(id, Map.of(),
-            "The load balancer has stopped; the provider is restarting it");
+        : Sighting.drift(
+            id, Map.of(), "The load balancer has stopped; the provider is restarting it");
   }
 }

@@ -72,8 +72,8 @@ final class RouteDriver extends LookedUpDriver {
     String endpoint = address + ":" + route.port();
     Uni<Optional<String>> direct =
         hidden
-            ? Uni.createFrom().item(Optional.of(
-                "the engine's network is not reachable from outside"))
+            ? Uni.createFrom()
+                .item(Optional.of("the engine's network is not reachable from outside"))
             : connections.tryOut(address, route.port());
     return direct.flatMap(
         failure -> {

@@ -120,8 +120,10 @@ public final class DevMachineController
         .orElseGet(
             () ->
                 Conditions.of(
-                    DevConditions.CONTAINER, false, "NotProvisioned",
-                        "Waiting for the container engine"));
+                    DevConditions.CONTAINER,
+                    false,
+                    "NotProvisioned",
+                    "Waiting for the container engine"));
   }
 
   private static Condition bootstrap(Parts parts) {

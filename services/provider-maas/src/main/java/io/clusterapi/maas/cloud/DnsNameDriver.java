@@ -61,8 +61,9 @@ final class DnsNameDriver extends DescribedDriver {
     String fqdn = attempt.parameters(Params.DnsName.class).fqdn();
     return maas.get(
             attempt.account(),
-                "Listing the DNS name "
-                    + fqdn, "dnsresources/", Form.of("fqdn", fqdn))
+            "Listing the DNS name " + fqdn,
+            "dnsresources/",
+            Form.of("fqdn", fqdn))
         .onFailure(DnsNameDriver::hasNoDomain)
         .recoverWithUni(
             failure ->
@@ -131,7 +132,8 @@ final class DnsNameDriver extends DescribedDriver {
                             Category.UNKNOWN_OUTCOME,
                             "",
                             "The DNS name "
-                                + fqdn + " was created, but MAAS does not list it yet")));
+                                + fqdn
+                                + " was created, but MAAS does not list it yet")));
   }
 
   @Override
@@ -214,8 +216,7 @@ final class DnsNameDriver extends DescribedDriver {
       return Mapper.json().readValue(part.parameters(), Params.DnsName.class);
     } catch (JsonProcessingException e) {
       throw new IllegalStateException(
-          "parameters of cloud resource "
-              + part.key() + " are unreadable", e);
+          "parameters of cloud resource " + part.key() + " are unreadable", e);
     }
   }
 

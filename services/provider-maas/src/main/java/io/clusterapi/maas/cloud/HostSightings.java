@@ -54,9 +54,8 @@ final class HostSightings {
   }
 
   private static String aborted(String id) {
-    return
-        ("MAAS failed to deploy machine %s: see its log in MAAS for the cause; the provider will"
-                + " deploy it again")
+    return ("MAAS failed to deploy machine %s: see its log in MAAS for the cause; the provider will"
+            + " deploy it again")
         .formatted(id);
   }
 

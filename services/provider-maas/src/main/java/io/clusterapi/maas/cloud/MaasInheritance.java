@@ -122,8 +122,9 @@ public final class MaasInheritance implements Inheritance {
     String fqdn = attempt.parameters(Params.DnsName.class).fqdn();
     return maas.get(
             attempt.account(),
-                "Reading the DNS name "
-                    + fqdn, "dnsresources/" + id + "/", Form.NONE)
+            "Reading the DNS name " + fqdn,
+            "dnsresources/" + id + "/",
+            Form.NONE)
         .flatMap(
             found ->
                 DnsNameDriver.owners(found).contains(attempt.owner().mark())

@@ -32,8 +32,7 @@ public final class Params {
         return Mapper.json().readValue(part.parameters(), DnsName.class);
       } catch (JsonProcessingException e) {
         throw new IllegalStateException(
-            "parameters of cloud resource "
-                + part.key() + " are unreadable", e);
+            "parameters of cloud resource " + part.key() + " are unreadable", e);
       }
     }
   }

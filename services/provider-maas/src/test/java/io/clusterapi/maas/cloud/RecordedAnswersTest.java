@@ -120,7 +120,7 @@ class RecordedAnswersTest {
     "19, yr8cdw, READY, 10.31.0.224",
     "108, xfxqhs, BROKEN, Installation failed",
     "143, w3gp4f, BROKEN, deployInMemory",
-    "162, 7bnhp6, READY, switched off",
+    "162, 7bnhp6, READY, powered off",
     "218, bhsk4q, BROKEN, exit rescue mode",
     "234, bhsk4q, READY, 10.31.0.230",
     "274, ggep8m, BROKEN, repeats the release",

@@ -201,8 +201,8 @@ final class AddressClaims {
   private String obstacle(Wanted wanted) {
     Optional<IPAddressClaim> claim = find(wanted.name());
     if (claim.isPresent() && !isOwn(claim.get())) {
-      return
-          "IPAddressClaim %s exists but does not belong to this VSphereMachine: delete it".formatted(wanted.name());
+      return "IPAddressClaim %s exists but does not belong to this VSphereMachine: delete it"
+          .formatted(wanted.name());
     }
     if (claim.filter(Marks::deleting).isPresent()) {
       return "IPAddressClaim %s was deleted before it got an address: replace the Machine"

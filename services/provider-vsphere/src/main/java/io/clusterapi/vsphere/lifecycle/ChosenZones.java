@@ -159,7 +159,7 @@ final class ChosenZones {
           false,
           "NotReady",
           ("spec.failureDomainSelector: no VSphereDeploymentZone of server %s matches the selector:"
-                  + " create")
+                      + " create")
                   .formatted(cluster.getSpec().server)
               + " one, or leave the selector out");
       return;

@@ -74,7 +74,8 @@ public final class DomainOwnership implements ClusterPlanner {
     return Optional.of(
         new Effect.Update(
             next,
-            Note.of(SharedReason.DomainOwned,
+            Note.of(
+                SharedReason.DomainOwned,
                 "The failure domain is owned by the VSphereDeploymentZones that use it")));
   }
 

@@ -65,7 +65,7 @@ final class Identities {
     if (allowed == null || !NamespacePermission.permits(null, allowed.selector, snapshot)) {
       return refuse(
           ("VSphereClusterIdentity %s does not allow the namespace %s: ask its owner to change"
-                  + " spec.allowedNamespaces")
+                      + " spec.allowedNamespaces")
                   .formatted(reference.name, snapshot.namespace())
               + ".selector to match that namespace");
     }

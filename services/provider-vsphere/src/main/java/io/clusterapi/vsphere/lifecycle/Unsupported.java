@@ -52,7 +52,7 @@ final class Unsupported {
           && !Boolean.TRUE.equals(device.skipIPAllocation)) {
         return Optional.of(
             ("spec.network.devices[%d] has no source of IP addresses: set dhcp4, dhcp6,"
-                    + " addressesFromPools or")
+                        + " addressesFromPools or")
                     .formatted(i)
                 + " skipIPAllocation in a new template, or ipAddrs on this VSphereMachine");
       }

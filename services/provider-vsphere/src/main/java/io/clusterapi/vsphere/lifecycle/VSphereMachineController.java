@@ -103,7 +103,7 @@ public final class VSphereMachineController
     if (domains == null || domains.stream().noneMatch(domain -> zone.equals(domain.name))) {
       return Optional.of(
           ("Failure domain %s does not belong to cluster %s: expected a VSphereDeploymentZone of"
-                  + " that name")
+                      + " that name")
                   .formatted(zone, snapshot.cluster())
               + " that is ready and that spec.failureDomainSelector of the VSphereCluster selects");
     }

@@ -81,9 +81,8 @@ public class SecretSeal {
 
     @Override
     public String plainWords() {
-      return
-          "no key in capi.secrets.key-file decrypts a stored Secret; the operator must add the key"
-              + " that encrypted it as another line";
+      return "no key in capi.secrets.key-file decrypts a stored Secret; the operator must add the key"
+          + " that encrypted it as another line";
     }
   }
 

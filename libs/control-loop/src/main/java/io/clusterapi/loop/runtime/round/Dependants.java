@@ -63,8 +63,8 @@ final class Dependants {
   private static void orphan(WorkingSnapshot snapshot, LoadedObject owner, List<Step> steps) {
     if (!owner.stored().kind().orphanable()) {
       // A user set the finalizer beforehand. The owner needs its dependants to end them in order.
-      steps.add(release(owner, Propagation.ORPHAN,
-          "its kind does not support orphaning dependents"));
+      steps.add(
+          release(owner, Propagation.ORPHAN, "its kind does not support orphaning dependents"));
       return;
     }
     String uid = owner.stored().uid();
@@ -95,8 +95,9 @@ final class Dependants {
             new Step(
                 Action.DELETE,
                 dependant.typed(),
-                new Note(LoopReason.OwnerDeleting, "its owner " + name(owner) +
-                    " is being deleted in the foreground")));
+                new Note(
+                    LoopReason.OwnerDeleting,
+                    "its owner " + name(owner) + " is being deleted in the foreground")));
       }
       blocked |= blocks(dependant, uid);
     }

@@ -25,7 +25,7 @@ public final class Complaints {
   private static final Pattern REMEDY =
       Pattern.compile(
           "[:.] ((?i:add|apply|ask|check|choose|correct|create|have|leave|load|name|publish|remove"
-              + "|run|set|start|use|write) .*)");
+              + "|run|set|specify|start|use|write) .*)");
 
   /** A check does not try again, and its user has applied no template yet. */
   private static final Pattern OF_OPERATIONS =
@@ -88,8 +88,8 @@ public final class Complaints {
     String said = OF_OPERATIONS.matcher(failure.message()).replaceAll("");
     return failure.category() == Category.UNAUTHORIZED && !SecretValues.isOutage(thrown.getCause())
         ? question.unknown(
-            "Not checked, because the credentials lack permission. "
-                + capitalize(said), rightsRemedy)
+            "Not checked, because the credentials lack permission. " + capitalize(said),
+            rightsRemedy)
         : question.unknown("Not checked. " + capitalize(said), AGAIN);
   }
 

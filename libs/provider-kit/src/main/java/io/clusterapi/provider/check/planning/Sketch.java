@@ -34,9 +34,8 @@ public record Sketch(Site site, List<PartSpec> wanted, Parts parts, Set<String> 
     try {
       return Mapper.json().readValue(spec.parameters(), type);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("cloud resource " + spec.key() +
-          " is not a "
-              + type.getSimpleName(), e);
+      throw new IllegalStateException(
+          "cloud resource " + spec.key() + " is not a " + type.getSimpleName(), e);
     }
   }
 }

@@ -144,8 +144,9 @@ public final class ClusterClassRules implements Rules {
               .orElse("must be a kind that the management API serves; see kubectl api-resources"));
     } else if (!roleOf(found.get()).equals(group) || !kind.endsWith(ending)) {
       problems.invalid(
-          path + ".kind", kind,
-              "must be a kind in the API group " + group + " that ends in " + ending);
+          path + ".kind",
+          kind,
+          "must be a kind in the API group " + group + " that ends in " + ending);
     }
   }
 
@@ -237,8 +238,9 @@ public final class ClusterClassRules implements Rules {
         problems.invalid(
             path,
             versions.get(i),
-            "skips the minor version after v" + last +
-                "; upgrades must go through every minor version");
+            "skips the minor version after v"
+                + last
+                + "; upgrades must go through every minor version");
       }
       last = version;
     }

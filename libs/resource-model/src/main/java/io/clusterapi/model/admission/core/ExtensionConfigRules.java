@@ -30,8 +30,8 @@ public final class ExtensionConfigRules implements Rules {
   public void validate(ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
     String name = Trees.text(object, "metadata.name");
     if (!name.isEmpty() && !name.matches(LABEL)) {
-      problems.invalid("metadata.name", name, LABEL_RULE +
-          ": it becomes the suffix of its handlers' names");
+      problems.invalid(
+          "metadata.name", name, LABEL_RULE + ": it becomes the suffix of its handlers' names");
     }
     JsonNode client = Trees.at(object, CLIENT);
     if (client.has("url") == client.has("service")) {

@@ -60,9 +60,7 @@ final class PatchRules {
     if (holder.has(field)
         && !holder.path(field).asText().matches("[-a-z0-9]{1,63}\\.[-a-z0-9]{1,63}")) {
       problems.invalid(
-          path + "." + field,
-          holder.path(field),
-          "must have the form HANDLER.EXTENSIONCONFIG");
+          path + "." + field, holder.path(field), "must have the form HANDLER.EXTENSIONCONFIG");
     }
   }
 

@@ -110,8 +110,9 @@ final class TopologyRules {
       if (replicas.isInt() && !annotations.path(annotation).asText("false").equals("false")) {
         problems.forbidden(
             path + ".replicas",
-            "cannot be set together with the annotation " + annotation +
-                ": the autoscaler manages the replicas");
+            "cannot be set together with the annotation "
+                + annotation
+                + ": the autoscaler manages the replicas");
         return;
       }
     }

@@ -79,8 +79,7 @@ final class ControlPlaneSpecRules {
     for (String tag : new String[] {"dns.imageTag", "etcd.local.imageTag"}) {
       JsonNode value = Trees.at(cluster, tag);
       if (value.isTextual() && !IMAGE_TAG.matcher(value.asText()).matches()) {
-        problems.invalid(
-            at + "." + tag, value, "must be an image tag, such as v1.12.0 or 3.6.4-0");
+        problems.invalid(at + "." + tag, value, "must be an image tag, such as v1.12.0 or 3.6.4-0");
       }
     }
     String dns = Trees.text(cluster, "dns.imageTag");

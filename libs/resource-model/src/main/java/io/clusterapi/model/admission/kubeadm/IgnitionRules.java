@@ -52,8 +52,7 @@ final class IgnitionRules {
         problems.invalid(at + ".path", file.get("path"), "must be an absolute path");
       }
       if (!file.path("permissions").asText("0").matches("(0o?)?[0-7]{1,4}")) {
-        problems.invalid(at + ".permissions", file.get("permissions"),
-            "must be octal, as in 0640");
+        problems.invalid(at + ".permissions", file.get("permissions"), "must be octal, as in 0640");
       }
     }
   }

@@ -15,7 +15,8 @@ public final class KubeadmConfigRules implements Rules {
     BootstrapEdits.findLate(object, existing).stream()
         .findFirst()
         .ifPresent(
-            field -> problems.warn(field +
-                " has no effect on the instance: " + BootstrapEdits.TOO_LATE));
+            field ->
+                problems.warn(
+                    field + " has no effect on the instance: " + BootstrapEdits.TOO_LATE));
   }
 }

@@ -41,8 +41,8 @@ public final class AccessGrantRules implements Rules {
     if (Trees.at(object, KEY).isTextual() && PublicKeys.parse(Trees.text(object, KEY)).isEmpty()) {
       problems.forbidden(
           KEY,
-              "must be one PEM block of type PUBLIC KEY, with an RSA key of at least 2048 bits, or"
-                  + " a P-256 or P-384 key");
+          "must be one PEM block of type PUBLIC KEY, with an RSA key of at least 2048 bits, or"
+              + " a P-256 or P-384 key");
     }
   }
 }

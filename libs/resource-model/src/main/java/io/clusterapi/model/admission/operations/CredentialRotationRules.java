@@ -61,11 +61,15 @@ public final class CredentialRotationRules implements Rules {
     if (FINAL_PHASES.contains(phase) && wanted.equals(CredentialRotationSpec.UNDO)) {
       problems.invalid(ADVANCE, wanted, "cannot be undone: the old keys have been erased");
     } else if (UNDOING_PHASES.contains(phase) && !wanted.equals(CredentialRotationSpec.UNDO)) {
-      problems.invalid(ADVANCE, wanted,
+      problems.invalid(
+          ADVANCE,
+          wanted,
           "must remain Undo while the rotation is being undone: create another CredentialRotation");
     } else if (phase.equals(CredentialRotationSpec.SWITCH)
         && wanted.equals(CredentialRotationSpec.TRUST)) {
-      problems.invalid(ADVANCE, wanted,
+      problems.invalid(
+          ADVANCE,
+          wanted,
           "cannot be set, since the Switch phase has begun: set Undo to roll back");
     }
   }

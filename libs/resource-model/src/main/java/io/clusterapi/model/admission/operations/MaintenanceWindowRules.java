@@ -26,8 +26,8 @@ public final class MaintenanceWindowRules implements Rules {
     JsonNode windows = object.at("/spec/windows");
     JsonNode exclusions = object.at("/spec/exclusions");
     if (windows.isEmpty() && exclusions.isEmpty()) {
-      problems.required("spec.windows",
-          "define at least one window, or a freeze in spec.exclusions");
+      problems.required(
+          "spec.windows", "define at least one window, or a freeze in spec.exclusions");
     }
     for (int i = 0; i < windows.size(); i++) {
       checkWindow(windows.path(i), "spec.windows[" + i + "]", problems);
@@ -66,8 +66,8 @@ public final class MaintenanceWindowRules implements Rules {
     try {
       return Optional.ofNullable(time.textValue()).map(OffsetDateTime::parse);
     } catch (DateTimeParseException e) {
-      problems.invalid(path, time,
-          "must be a timestamp with a UTC offset, such as 2027-12-20T00:00:00Z");
+      problems.invalid(
+          path, time, "must be a timestamp with a UTC offset, such as 2027-12-20T00:00:00Z");
       return Optional.empty();
     }
   }

@@ -101,8 +101,8 @@ public final class RolloutPolicyRules implements Rules {
       String key, JsonNode value, Pattern pattern, String form, Problems problems) {
     for (String entry : value.asText().split(",", -1)) {
       if (!entry.isBlank() && !pattern.matcher(entry.strip()).matches()) {
-        problems.invalid(pathOf(key), entry, "must list Clusters as " + form +
-            ", separated by commas");
+        problems.invalid(
+            pathOf(key), entry, "must list Clusters as " + form + ", separated by commas");
       }
     }
   }
@@ -120,8 +120,8 @@ public final class RolloutPolicyRules implements Rules {
       }
     }
     problems.warn(
-        pathOf(key) +
-            " approves nothing: use the stage's name and its changeToApprove from status.stages");
+        pathOf(key)
+            + " approves nothing: use the stage's name and its changeToApprove from status.stages");
   }
 
   private static String pathOf(String annotation) {

@@ -55,7 +55,7 @@ public final class HelmReleaseController implements Controller<HelmReleaseProxy>
       scope.show(
           AddonReason.ChartProxyMissing,
           ("HelmChartProxy %s is missing, and its release stays installed: apply it again,"
-              + " or delete this object")
+                  + " or delete this object")
               .formatted(name));
     } else {
       new ReleaseStep(scope, cluster, chart, charts.values(), obstacles).plan();

@@ -86,7 +86,7 @@ final class ReleaseStep {
       show(
           AddonReason.ReleaseConflict,
           ("The older HelmChartProxy %s already manages the release %s: delete it, or"
-              + " change spec.releaseName")
+                  + " change spec.releaseName")
               .formatted(rival.get().name(), claims.place()));
     } else if (chart.isOnce() && isIntact()) {
       awaitWorkloads();

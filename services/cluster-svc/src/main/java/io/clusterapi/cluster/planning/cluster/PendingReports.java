@@ -35,7 +35,9 @@ final class PendingReports {
                     TYPE,
                     Conditions.UNKNOWN,
                     TYPE + "Unknown",
-                    "Waiting for " + TopologyState.withoutUid(key) + " to report its status after the change"))
+                    "Waiting for "
+                        + TopologyState.withoutUid(key)
+                        + " to report its status after the change"))
         .orElse(reported);
   }
 

@@ -40,7 +40,8 @@ public record ExtensionRegistry(List<ExtensionConfig> extensions, Optional<Strin
       Optional<Boolean> selects = selects(extension.getSpec().namespaceSelector, snapshot);
       if (selects.isEmpty()) {
         unknown.add(
-            "%s cannot be matched until the labels of namespace %s are known".formatted(id, snapshot.namespace()));
+            "%s cannot be matched until the labels of namespace %s are known"
+                .formatted(id, snapshot.namespace()));
       } else if (selects.get() && ExtensionConfigController.awaitsFirstDiscovery(extension)) {
         unknown.add(id + " has not completed its first discovery");
       } else if (selects.get()) {

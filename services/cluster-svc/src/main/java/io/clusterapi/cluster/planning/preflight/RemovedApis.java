@@ -89,7 +89,9 @@ public final class RemovedApis {
     Instant since = Instant.ofEpochSecond(count(name).since());
     return count(name).equals(request.counts().get(name)) && !now.isBefore(since.plus(quietPeriod))
         ? UpgradeRisk.APIS.warning(
-            object, found + ", but not since " + since, "Make sure that no infrequent job still needs it")
+            object,
+            found + ", but not since " + since,
+            "Make sure that no infrequent job still needs it")
         : UpgradeRisk.APIS.failed(
             object,
             found,

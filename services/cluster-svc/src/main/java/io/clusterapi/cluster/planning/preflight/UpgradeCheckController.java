@@ -199,7 +199,8 @@ public final class UpgradeCheckController implements Controller<UpgradeCheck> {
                 describe(status, finding -> UpgradeFinding.WARNING.equals(finding.result))
                     .map(text -> Progress.ready(ClusterReason.PreflightWarning.name(), text)))
         .orElse(
-            Progress.ready(ClusterReason.PreflightPassed.name(), "the pre-flight checks found no problems"));
+            Progress.ready(
+                ClusterReason.PreflightPassed.name(), "the pre-flight checks found no problems"));
   }
 
   private static Optional<String> describe(

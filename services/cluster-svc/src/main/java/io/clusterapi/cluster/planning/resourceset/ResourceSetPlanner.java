@@ -122,7 +122,8 @@ public final class ResourceSetPlanner implements ClusterPlanner {
           .forEach(set -> applyOutdated(set, rows, scope));
     }
     setOwners(binding, cluster, bound);
-    Note because = new Note(ClusterReason.ResourcesApplied, "recording which resources were applied");
+    Note because =
+        new Note(ClusterReason.ResourcesApplied, "recording which resources were applied");
     scope.effect(
         before.isPresent()
             ? new Effect.Update(binding, because)

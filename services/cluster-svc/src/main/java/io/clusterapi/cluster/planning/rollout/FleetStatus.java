@@ -132,7 +132,8 @@ final class FleetStatus {
         .map(
             cluster ->
                 Progress.reconciling(
-                    StageReason.Enrolling.name(), round.name(cluster) + " is not under the policy's control yet"));
+                    StageReason.Enrolling.name(),
+                    round.name(cluster) + " is not under the policy's control yet"));
   }
 
   private Progress judge(Optional<StageRound> current) {

@@ -260,7 +260,7 @@ final class PermitStep {
       return waitFor(
           StageReason.PolicyNotFound,
           ("waits for RolloutPolicy %s, which the annotation %s names: create it, give it a"
-              + " stage that selects this Cluster, and allow this namespace in it")
+                  + " stage that selects this Cluster, and allow this namespace in it")
               .formatted(member.named, Rollouts.POLICY));
     }
     return member.stages.size() > 1
@@ -296,7 +296,8 @@ final class PermitStep {
 
   private Optional<RolloutWait> showFinding(UpgradeCheckGate.Verdict verdict) {
     if (verdict.reason() == ClusterReason.PreflightFailed) {
-      member.message = "is blocked by a pre-flight check: " + FleetCluster.shorten(verdict.message());
+      member.message =
+          "is blocked by a pre-flight check: " + FleetCluster.shorten(verdict.message());
     }
     return waitFor(StageReason.PreflightFailed, member.message);
   }
@@ -325,7 +326,8 @@ final class PermitStep {
     String turn =
         "waits for its turn in stage %s of RolloutPolicy %s"
             .formatted(member.stages.get(policy()), policy());
-    String window = member.opensAt == null ? "" : ", and for its maintenance window at " + member.opensAt;
+    String window =
+        member.opensAt == null ? "" : ", and for its maintenance window at " + member.opensAt;
     return Optional.of(
         new RolloutWait(StageReason.WaitingForPermit.name(), turn + window, member.opensAt));
   }

@@ -124,7 +124,8 @@ public record TopologyState(
       return Optional.of("old Machines are gone");
     }
     if (last.waits() && !surroundings.equals(last.state().surroundings)) {
-      return Optional.of(last.reason().isEmpty() ? "old Machines are gone" : "the upgrade continues");
+      return Optional.of(
+          last.reason().isEmpty() ? "old Machines are gone" : "the upgrade continues");
     }
     for (Map.Entry<String, Long> object : objects.entrySet()) {
       // An object that waits for its upgrade was read, but not applied.

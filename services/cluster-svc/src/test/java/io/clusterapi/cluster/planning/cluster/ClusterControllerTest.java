@@ -284,7 +284,8 @@ class ClusterControllerTest {
     world.reconcile();
     assertThat(world.phase()).isEqualTo("Deleting");
     assertThat(world.reason("Deleting")).isEqualTo("WaitingForWorkersDeletion");
-    assertThat(world.message("Deleting")).contains("waiting for machine-svc to observe the deletion");
+    assertThat(world.message("Deleting"))
+        .contains("waiting for machine-svc to observe the deletion");
     world.workers(DeletionStage.WORKERS, 7);
     world.reconcile();
     assertThat(world.message("Deleting"))

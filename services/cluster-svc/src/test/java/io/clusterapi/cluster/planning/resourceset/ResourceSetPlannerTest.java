@@ -215,8 +215,7 @@ class ResourceSetPlannerTest {
     assertThat(world.reconcile().begun()).isEmpty();
     assertThat(reason()).isEqualTo("WrongSecretType");
     assertThat(problem())
-        .isEqualTo(
-            "Cluster c1: Secret cloud has type \"Opaque\", expected " + SECRET_TYPE);
+        .isEqualTo("Cluster c1: Secret cloud has type \"Opaque\", expected " + SECRET_TYPE);
     assertThat(applied("cloud")).isFalse();
     world.source("Secret", "cloud", "digest-1", SECRET_TYPE);
     assertThat(world.reconcile().begun()).hasSize(1);

@@ -57,7 +57,7 @@ class ChangeCausesTest {
       approve(1);
     }
     assertThat(shop.mayRotate()).isTrue();
-    assertThat(shop.world.message("RollingOut")).contains(edit + " waits behind change r1");
+    assertThat(shop.world.message("RollingOut")).contains(edit + " is queued behind change r1");
 
     shop.rotate(null);
     assertThat(shop.state().change().id()).isEqualTo(edit);

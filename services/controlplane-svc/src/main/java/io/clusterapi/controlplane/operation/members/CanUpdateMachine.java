@@ -36,7 +36,8 @@ class CanUpdateMachine extends UpdaterOperation<InPlaceUpdates.Question> {
             .invoke(
                 controlPlane -> {
                   if (controlPlane.getMetadata().getGeneration() != request.generation()) {
-                    throw UpdaterClient.failure("the control plane changed during the in-place update check");
+                    throw UpdaterClient.failure(
+                        "the control plane changed during the in-place update check");
                   }
                 })
             .chain(

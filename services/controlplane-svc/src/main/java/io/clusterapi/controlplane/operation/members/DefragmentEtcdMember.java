@@ -75,7 +75,8 @@ class DefragmentEtcdMember implements OperationHandler {
   /** A linearizable read on each member proves that the one before this has caught up. */
   private static void requireAllInSync(Etcd etcd, EtcdView view) {
     if (view.members().size() < Defragmentation.MIN_MEMBERS) {
-      throw OperationFailure.terminal("EtcdQuorumAtRisk", "etcd has too few members to take one offline for defragmentation");
+      throw OperationFailure.terminal(
+          "EtcdQuorumAtRisk", "etcd has too few members to take one offline for defragmentation");
     }
     for (EtcdMember member : view.members()) {
       if (member.learner() || !etcd.view(List.of(member.name())).quorate()) {

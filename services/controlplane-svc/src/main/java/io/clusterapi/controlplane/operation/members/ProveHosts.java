@@ -58,7 +58,8 @@ class ProveHosts implements HostAdopter {
           .visit(request, visit -> read(visit, snapshot))
           .ifNoItem()
           .after(LONGEST_VISIT)
-          .failWith(() -> new Refused("the cluster does not respond. Check the network connection to it"))
+          .failWith(
+              () -> new Refused("the cluster does not respond. Check the network connection to it"))
           .await()
           .indefinitely()
           .judge(adoption, snapshot.views(MachineDesired.class))
@@ -66,7 +67,7 @@ class ProveHosts implements HostAdopter {
     } catch (OperationFailure failure) {
       return adoption.refuseAll(
           ("cannot connect to the cluster with the backup's credentials (%s). If they were"
-              + " rotated, use a newer backup")
+                  + " rotated, use a newer backup")
               .formatted(TextRedaction.redact(failure.getMessage())));
     } catch (Refused refusal) {
       return adoption.refuseAll(refusal.getMessage());
@@ -148,7 +149,7 @@ class ProveHosts implements HostAdopter {
     if (!isCurrent.test(visit.credentials(purpose))) {
       throw new Refused(
           ("the cluster uses a key that is not in Secret %s. Use a backup taken after the"
-              + " credential rotation")
+                  + " credential rotation")
               .formatted(purpose.secretName(visit.request().cluster())));
     }
   }

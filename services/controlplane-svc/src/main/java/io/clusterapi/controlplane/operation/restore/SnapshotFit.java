@@ -28,7 +28,7 @@ final class SnapshotFit {
       throw refusal(
           "VersionMismatch",
           ("is from Kubernetes %s, but the control plane has %s; choose a snapshot from the"
-              + " same or the previous minor version%s")
+                  + " same or the previous minor version%s")
               .formatted(
                   source.kubernetesVersion(),
                   version,
@@ -47,14 +47,13 @@ final class SnapshotFit {
       throw refusal(
           "ForeignSnapshot",
           ("is from the Cluster with UID %s, but spec.originalClusterUID names another;"
-              + " correct one of them")
+                  + " correct one of them")
               .formatted(owner));
     }
     if (!isRecovery(request) && !owner.equals(request.text("clusterUID"))) {
       throw refusal(
           "ForeignSnapshot",
-          (
-              "is from another Cluster; choose one from this Cluster. If that Cluster is"
+          ("is from another Cluster; choose one from this Cluster. If that Cluster is"
                   + " lost and this one should"
                   + " take its place, set spec.originalClusterUID (--original-uid %s)")
               .formatted(owner));

@@ -36,10 +36,10 @@ record SnapshotKeys(Request request, ClusterCertificates existing, SnapshotManif
             "AuthoritiesDiffer",
             SnapshotFit.isRecovery(request)
                 ? ("has a different key than Secret %s, which you supplied or are rotating;"
-                    + " delete your Secret, or finish the rotation")
+                        + " delete your Secret, or finish the rotation")
                     .formatted(secret)
                 : ("has a different key than Secret %s; choose a newer snapshot, or delete"
-                    + " that Secret if it is wrong")
+                        + " that Secret if it is wrong")
                     .formatted(secret));
       }
     }
@@ -59,8 +59,7 @@ record SnapshotKeys(Request request, ClusterCertificates existing, SnapshotManif
         && !request.json().path("allowRetiredKeys").asBoolean()) {
       throw SnapshotFit.refusal(
           "RetiredKey",
-          (
-              "would restore the missing Secret %s with a key that a rotation has retired;"
+          ("would restore the missing Secret %s with a key that a rotation has retired;"
                   + " put that Secret back, or choose"
                   + " a snapshot from after the rotation. With spec.allowRetiredKeys (--allow-retired-keys),"
                   + " retired credentials work again, and you must replace the workers")

@@ -101,7 +101,7 @@ class SucceedOriginal implements OperationHandler {
       if ((takesKeys || !isOwn(endpoint, authority, own)) && probe.answers(endpoint, authority)) {
         String message =
             ("spec.originalClusterUID: an API server with that Cluster's CA still answers"
-                + " at %s; shut down its instances and its management plane")
+                    + " at %s; shut down its instances and its management plane")
                 .formatted(endpoint);
         throw takesKeys
             ? OperationFailure.transientProblem("OriginalAlive", message, null)
@@ -111,8 +111,7 @@ class SucceedOriginal implements OperationHandler {
     if (Instant.parse(source.takenAt()).isAfter(Instant.parse(request.text("declaredAt")))) {
       throw OperationFailure.terminal(
           "OriginalAlive",
-          (
-              "spec.originalClusterUID: that Cluster stored a snapshot at %s, after this"
+          ("spec.originalClusterUID: that Cluster stored a snapshot at %s, after this"
                   + " Cluster was created;"
                   + " shut down its instances and its management plane, then delete this Cluster"
                   + " and create it again")

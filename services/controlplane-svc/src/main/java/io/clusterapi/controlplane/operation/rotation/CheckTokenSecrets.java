@@ -46,7 +46,7 @@ class CheckTokenSecrets implements OperationHandler {
       throw OperationFailure.transientProblem(
           "OldTokenSecrets",
           ("the tokens in %s would become invalid when the old signing key is retired;"
-              + " recreate these Secrets, or set spec.ignoreTokenSecrets")
+                  + " recreate these Secrets, or set spec.ignoreTokenSecrets")
               .formatted(String.join(", ", old)),
           null);
     }

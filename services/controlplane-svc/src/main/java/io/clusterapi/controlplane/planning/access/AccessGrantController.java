@@ -84,7 +84,9 @@ public final class AccessGrantController implements Controller<AccessGrant> {
               grant,
               new Note(
                   Act.AccessEnded,
-                  isSigned(grant) ? "its certificate has expired" : "no certificate was issued for it")));
+                  isSigned(grant)
+                      ? "its certificate has expired"
+                      : "no certificate was issued for it")));
     }
     return scope.build();
   }
@@ -126,7 +128,7 @@ public final class AccessGrantController implements Controller<AccessGrant> {
       return refuse(
           "NotSupported",
           ("spec.clusterName: the %s of Cluster %s does not expose its CA key; use its"
-              + " provider's authentication instead")
+                  + " provider's authentication instead")
               .formatted(controlPlane.getKind(), name));
     }
     if (!KnownCluster.of(snapshot).orElseThrow().initialized()) {

@@ -89,7 +89,7 @@ public final class HostProofs {
       throw new Refused(
           node.controlPlane()
               ? ("Node %s has no voting etcd member. Unless it is joining, remove the"
-                  + " instance and the Node")
+                      + " instance and the Node")
                   .formatted(node.name())
               : "Node %s has an etcd member, but lacks the label %s. Wait until it has joined"
                   .formatted(node.name(), NodeObservation.CONTROL_PLANE_LABEL));

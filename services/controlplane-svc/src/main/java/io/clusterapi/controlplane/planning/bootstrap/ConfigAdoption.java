@@ -76,7 +76,11 @@ public final class ConfigAdoption implements ClusterPlanner {
               Metadata.setLabel(next, Labels.CLUSTER, snapshot.cluster());
               return new Effect.Update(
                   next,
-                  Note.of(ControlPlaneReason.Adopted, "%s %s refers to this KubeadmConfig", userKind, userName));
+                  Note.of(
+                      ControlPlaneReason.Adopted,
+                      "%s %s refers to this KubeadmConfig",
+                      userKind,
+                      userName));
             });
   }
 }

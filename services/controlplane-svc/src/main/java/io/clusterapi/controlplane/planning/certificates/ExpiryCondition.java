@@ -63,7 +63,8 @@ final class ExpiryCondition {
     String subject = "The certificates of Machine " + machine.name();
     Optional<Instant> recorded = CertificateExpiry.recorded(machine);
     if (recorded.filter(this::hasCome).isPresent()) {
-      String hint = isPaused() ? ". A renewal is not detected while the control plane is paused" : "";
+      String hint =
+          isPaused() ? ". A renewal is not detected while the control plane is paused" : "";
       expired.add("%s, as last read, expired at %s%s".formatted(subject, recorded.get(), hint));
       return;
     }
@@ -82,9 +83,8 @@ final class ExpiryCondition {
       return "Renew them yourself, because %s is manual".formatted(CertificateRenewal.ANNOTATION);
     }
     if (isPaused()) {
-      return
-          "Resume the cluster, because certificates are not renewed while the control"
-              + " plane is paused";
+      return "Resume the cluster, because certificates are not renewed while the control"
+          + " plane is paused";
     }
     Optional<Instant> due = RenewalSchedule.due(scope.object(), machine).filter(expiry::isAfter);
     if (due.isPresent()) {

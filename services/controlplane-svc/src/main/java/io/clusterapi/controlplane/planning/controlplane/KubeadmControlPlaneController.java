@@ -201,7 +201,7 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
           .upgradeHolds()
           .add(
               ("spec.version is %s, but a Machine with version %s has joined, and %s. Set"
-                  + " %s again, or run: clusterctl upgrade undo %s -n %s")
+                      + " %s again, or run: clusterctl upgrade undo %s -n %s")
                   .formatted(
                       scope.object().getSpec().version,
                       running,

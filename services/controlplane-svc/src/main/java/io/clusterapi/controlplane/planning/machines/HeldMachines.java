@@ -119,7 +119,9 @@ public final class HeldMachines {
             || scope.machines().stream()
                 .noneMatch(other -> !other.name().equals(machine.name()) && votes(other, scope));
     String message =
-        (last ? "Deleting this Machine would destroy the cluster" : "etcd's quorum needs this Machine")
+        (last
+                ? "Deleting this Machine would destroy the cluster"
+                : "etcd's quorum needs this Machine")
             + ", so it stays until its replacement has joined."
             + advice(machine, scope)
             + "\n"

@@ -166,7 +166,8 @@ public final class MachineRequests {
     ControlPlaneMemory memory = scope.memory();
     Note because =
         new Note(
-            ControlPlaneReason.Requested, "resending the request, because the first one had no effect");
+            ControlPlaneReason.Requested,
+            "resending the request, because the first one had no effect");
     List<Effect> unanswered = new ArrayList<>();
     for (ControlPlaneMachine machine : scope.machines()) {
       if (machine.pending()) {

@@ -206,7 +206,10 @@ public final class MemberRemoval {
     MachineRequests.removeHook(
         machine,
         Note.of(
-            ControlPlaneReason.RemovingHook, "the deletion of Machine %s can continue: %s", machine.name(), reason),
+            ControlPlaneReason.RemovingHook,
+            "the deletion of Machine %s can continue: %s",
+            machine.name(),
+            reason),
         scope);
   }
 }

@@ -95,9 +95,7 @@ public final class Remediation {
       }
       if (!EtcdLeadership.ensureMovedOff(machine, etcd, true, scope)) {
         reportObjection(
-            machine,
-            Objection.deferred("Waiting until another etcd member is the leader"),
-            scope);
+            machine, Objection.deferred("Waiting until another etcd member is the leader"), scope);
         return true;
       }
     }
@@ -308,7 +306,9 @@ public final class Remediation {
   private static Optional<Objection> successorObjection(
       ControlPlaneMachine machine, ControlPlaneScope scope) {
     return SuccessorCheck.plan(machine, ControlPlaneReason.Remediating, scope)
-        .map(check -> Objection.deferred("It is still serving, so the control plane is first " + check));
+        .map(
+            check ->
+                Objection.deferred("It is still serving, so the control plane is first " + check));
   }
 
   /**

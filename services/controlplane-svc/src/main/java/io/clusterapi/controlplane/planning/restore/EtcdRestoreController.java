@@ -250,7 +250,8 @@ public final class EtcdRestoreController implements Controller<EtcdRestore> {
     }
     if (machine.isEmpty() || machine.get().deleting()) {
       scope.remember(scope.memory().withMachine(null));
-      scope.enter(Phase.RemovingMachines, "Machine " + name + " was deleted; retrying with a new Machine");
+      scope.enter(
+          Phase.RemovingMachines, "Machine " + name + " was deleted; retrying with a new Machine");
       return;
     }
     scope.remember(scope.memory().withMachine(name));

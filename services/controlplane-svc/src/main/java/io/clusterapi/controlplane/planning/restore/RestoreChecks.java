@@ -58,8 +58,7 @@ final class RestoreChecks {
     }
     if (!scope.obstacles().admit(Activity.Restore)) {
       return problem(
-          "Paused",
-          "The Cluster, its control plane or the EtcdRestore is paused; resume it first");
+          "Paused", "The Cluster, its control plane or the EtcdRestore is paused; resume it first");
     }
     if (ControlPlaneSpecs.externalEtcd(controlPlane)) {
       return problem(
@@ -67,7 +66,8 @@ final class RestoreChecks {
     }
     if (!MachineConfigs.canInitialize(controlPlane.getSpec().kubeadmConfigSpec)) {
       return problem(
-          "NotSupported", subject + " cannot initialize a cluster; add spec.kubeadmConfigSpec.initConfiguration");
+          "NotSupported",
+          subject + " cannot initialize a cluster; add spec.kubeadmConfigSpec.initConfiguration");
     }
     if (!scope.unownedMachines().isEmpty()) {
       return problem(
@@ -91,8 +91,7 @@ final class RestoreChecks {
     }
     return problem(
         "Protected",
-        (
-            "Cluster %s is protected, and a restore would delete its control-plane"
+        ("Cluster %s is protected, and a restore would delete its control-plane"
                 + " instances. Remove its"
                 + " annotation %s, restore again, and then put the annotation back")
             .formatted(scope.cluster().name(), Protection.ANNOTATION));

@@ -102,7 +102,10 @@ public final class CredentialRotationController implements Controller<Credential
         .or(() -> RotationChecks.findUnsettled(scope))
         .ifPresentOrElse(
             scope::reportWaiting,
-            () -> scope.enter(Phase.Trust, "The Cluster starts trusting the new credentials in addition to the old ones"));
+            () ->
+                scope.enter(
+                    Phase.Trust,
+                    "The Cluster starts trusting the new credentials in addition to the old ones"));
   }
 
   private static void bind(RotationScope scope) {
@@ -175,7 +178,7 @@ public final class CredentialRotationController implements Controller<Credential
         Progress.stalled(
             "SecretChanged",
             ("Another client has changed Secret %s. Stop that client and delete the Secret:"
-                + " the rotation then writes it again")
+                    + " the rotation then writes it again")
                 .formatted(secret)));
   }
 

@@ -116,8 +116,7 @@ final class RotationChecks {
   private static Optional<Progress> findObstacle(RotationScope scope) {
     if (scope.rotates(CertificatePurpose.ETCD_CA)
         && ControlPlaneSpecs.externalEtcd(scope.controlPlane())) {
-      return problem(
-          "NotSupported", "spec.targets: the Cluster's etcd is external; remove EtcdCA");
+      return problem("NotSupported", "spec.targets: the Cluster's etcd is external; remove EtcdCA");
     }
     return scope.object().getSpec().targets.stream()
         .flatMap(target -> checkSecret(target, scope).stream())

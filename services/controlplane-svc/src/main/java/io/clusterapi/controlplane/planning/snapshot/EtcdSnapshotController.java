@@ -173,7 +173,8 @@ public final class EtcdSnapshotController implements Controller<EtcdSnapshot> {
       scope.retryAfter(
           PAUSES.get(failures),
           problem.reason(),
-          "attempt %d of %d failed: %s".formatted(failures + 1, PAUSES.size() + 1, problem.message()));
+          "attempt %d of %d failed: %s"
+              .formatted(failures + 1, PAUSES.size() + 1, problem.message()));
     }
   }
 

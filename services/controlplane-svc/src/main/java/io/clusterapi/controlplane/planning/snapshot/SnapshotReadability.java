@@ -65,7 +65,7 @@ final class SnapshotReadability {
           Progress.stalled(
               SnapshotReason.WrongKey.name(),
               ("Secret %s of SnapshotStore %s lacks the key with the ID %s, which encrypted"
-                  + " this snapshot; add that key as an additional line")
+                      + " this snapshot; add that key as an additional line")
                   .formatted(store.getSpec().encryption.secretName, Metadata.name(store), key)));
     }
     Progress state = Progress.of(store.getStatus());
@@ -159,7 +159,7 @@ final class SnapshotReadability {
     return Progress.stalled(
         problem.reason(),
         ("%s. Delete this EtcdSnapshot, or repair its files; to recheck them immediately,"
-            + " create an EtcdSnapshot with spec.storedID %s")
+                + " create an EtcdSnapshot with spec.storedID %s")
             .formatted(problem.message(), scope.status().id));
   }
 

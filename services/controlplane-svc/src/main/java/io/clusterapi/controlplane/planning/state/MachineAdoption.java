@@ -78,7 +78,7 @@ public record MachineAdoption(List<MachineDesired> machines, List<String> refusa
     if (config == null || !config.getKind().equals("KubeadmConfig")) {
       return Optional.of(
           ("Machine %s: spec.bootstrap.configRef: expected a KubeadmConfig, found %s; refer"
-              + " to one, or delete the Machine")
+                  + " to one, or delete the Machine")
               .formatted(name, config == null ? "none" : config.getKind()));
     }
     Semver ours = Versions.of(version);
@@ -86,7 +86,7 @@ public record MachineAdoption(List<MachineDesired> machines, List<String> refusa
     if (ours.getMajor() != theirs.getMajor() || Math.abs(ours.getMinor() - theirs.getMinor()) > 1) {
       return Optional.of(
           ("Machine %s: spec.version: expected at most one minor version from %s, found %s;"
-              + " set both to the version that the Machine runs")
+                  + " set both to the version that the Machine runs")
               .formatted(
                   name, version, machine.getVersion().isEmpty() ? "none" : machine.getVersion()));
     }

@@ -96,7 +96,7 @@ class ControlPlaneJourneyTest {
     cluster.change(spec -> spec.replicas = 5);
     assertThat(forecast(cluster))
         .hasSize(4)
-        .endsWith(MachineChange.creation(2, "3 Machines exist, 5 wanted"))
+        .endsWith(MachineChange.creation(2, "3 Machines exist, 5 desired"))
         .filteredOn(change -> change.reason().contains("v1.35.4 required"))
         .extracting(MachineChange::name)
         .containsExactlyElementsOf(cluster.machines.keySet());

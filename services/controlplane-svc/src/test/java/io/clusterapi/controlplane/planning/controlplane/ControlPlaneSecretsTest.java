@@ -61,7 +61,8 @@ class ControlPlaneSecretsTest {
     cluster.table.settle();
     assertThat(types(cluster)).isEmpty();
     assertThat(condition(cluster, "CertificatesAvailable").getMessage())
-        .isEqualTo("Secret c1-ca must contain tls.crt and tls.key;"
+        .isEqualTo(
+            "Secret c1-ca must contain tls.crt and tls.key;"
                 + " this Secret is user-supplied, so it is not generated");
   }
 

@@ -44,7 +44,8 @@ class HeldMachinesTest {
 
     assertThat(hold(0))
         .contains(
-            "Deleting this Machine would destroy the cluster", "does not have a corresponding Node yet");
+            "Deleting this Machine would destroy the cluster",
+            "does not have a corresponding Node yet");
     assertThat(List.of("Available", "EtcdClusterHealthy", "ControlPlaneComponentsHealthy"))
         .allMatch(type -> Conditions.isTrue(cluster.controlPlane().getStatus().conditions, type));
   }

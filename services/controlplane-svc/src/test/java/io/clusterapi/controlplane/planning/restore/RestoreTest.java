@@ -333,7 +333,8 @@ class RestoreTest extends RestoreFixture {
     run("r");
 
     assertRestored("r", 1);
-    assertThat(messageOf("r")).endsWith("No snapshot of the earlier state was taken: etcd did not answer");
+    assertThat(messageOf("r"))
+        .endsWith("No snapshot of the earlier state was taken: etcd did not answer");
   }
 
   @Test

@@ -117,7 +117,8 @@ class RotationTest {
     play(0);
 
     assertThat(describe("r")).isEqualTo("Trust Reconciling Trust");
-    assertThat(progress("r").message()).contains("lonely", "delete each Node whose instance is gone");
+    assertThat(progress("r").message())
+        .contains("lonely", "delete each Node whose instance is gone");
     assertThat(Metadata.annotations(cluster.controlPlane()))
         .containsKey(CredentialRotation.WORKERS_AFTER);
 

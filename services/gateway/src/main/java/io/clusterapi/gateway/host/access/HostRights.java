@@ -83,7 +83,7 @@ public final class HostRights implements HostAuthorizer {
                   ApiFailure.unavailable(
                       RETRY_AFTER_SECONDS,
                       ("cannot authorize \"%s\": the SubjectAccessReview in the host"
-                          + " cluster failed; try again shortly")
+                              + " cluster failed; try again shortly")
                           .formatted(user.name())));
             });
   }

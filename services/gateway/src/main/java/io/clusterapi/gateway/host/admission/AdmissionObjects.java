@@ -28,7 +28,8 @@ final class AdmissionObjects implements CollectionListener {
   AdmissionObjects(Resource resource, Predicate<JsonNode> relevant) {
     this.resource = resource;
     this.relevant = relevant;
-    this.problem = "the gateway has not read the host cluster's %s yet".formatted(resource.plural());
+    this.problem =
+        "the gateway has not read the host cluster's %s yet".formatted(resource.plural());
   }
 
   void start(HostApi api) {

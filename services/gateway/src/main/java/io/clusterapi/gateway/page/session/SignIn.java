@@ -90,10 +90,13 @@ public final class SignIn {
   private Future<Answer> createLink(HttpServerRequest request) {
     if (request.headers().contains(SessionUsers.HEADER)) {
       throw ApiFailure.of(
-          403, "Forbidden", "a web UI session cannot create sign-in links; use a client certificate or a token");
+          403,
+          "Forbidden",
+          "a web UI session cannot create sign-in links; use a client certificate or a token");
     }
     if (request.headers().contains("Impersonate-User")) {
-      throw ApiFailure.badRequest("a sign-in link is only for the user who creates it; omit Impersonate-User (--as)");
+      throw ApiFailure.badRequest(
+          "a sign-in link is only for the user who creates it; omit Impersonate-User (--as)");
     }
     Secret secret = Secret.random();
     String token = Authentication.readBearerToken(request).orElse("");
@@ -160,7 +163,8 @@ public final class SignIn {
             failure ->
                 Future.failedFuture(
                     failure instanceof ApiFailure refused && refused.code() == 401
-                        ? ApiFailure.of(401, "Unauthorized", "This token is invalid, or has expired.")
+                        ? ApiFailure.of(
+                            401, "Unauthorized", "This token is invalid, or has expired.")
                         : failure))
         .compose(known -> startSession(request, known, token));
   }

@@ -69,7 +69,8 @@ final class Tickets {
   private Future<ObjectNode> call(ObjectNode request) {
     if (!calls.tryAcquire()) {
       return Future.failedFuture(
-          ApiFailure.unavailable(1, "the gateway is handling too many sign-ins; try again shortly"));
+          ApiFailure.unavailable(
+              1, "the gateway is handling too many sign-ins; try again shortly"));
     }
     return Future.succeededFuture(request).compose(table).andThen(done -> calls.release());
   }

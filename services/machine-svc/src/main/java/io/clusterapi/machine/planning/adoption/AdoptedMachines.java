@@ -51,9 +51,12 @@ public final class AdoptedMachines implements HostAdopter {
           String template =
               Objects.annotation(machine, Labels.INFRASTRUCTURE_TEMPLATE)
                   .orElseThrow(
-                      () -> new Refused("its Machine names no infrastructure template. Use a newer backup"));
+                      () ->
+                          new Refused(
+                              "its Machine names no infrastructure template. Use a newer backup"));
           if (MachineController.isControlPlane(machine) != host.node().controlPlane()) {
-            throw new Refused("its Node's role does not match its Machine's. Wait until the Node has joined");
+            throw new Refused(
+                "its Node's role does not match its Machine's. Wait until the Node has joined");
           }
           return host.withTemplate(template)
               .with(

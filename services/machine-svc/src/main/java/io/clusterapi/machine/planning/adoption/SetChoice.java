@@ -49,7 +49,7 @@ final class SetChoice {
     if (found.size() != 1) {
       throw new Refused(
           ("its owner %s does not match exactly one MachineDeployment. Apply its"
-              + " MachineDeployment, or wait until the instance has joined")
+                  + " MachineDeployment, or wait until the instance has joined")
               .formatted(set));
     }
     return found.get(0);

@@ -139,7 +139,11 @@ final class RolloutPlanner {
       int drop = Math.min(Math.max(0, excess), left);
       excess -= drop;
       scale(
-          set, left - drop, wanted, notes, "with the OnDelete strategy, the old MachineSet shrinks as its Machines are deleted");
+          set,
+          left - drop,
+          wanted,
+          notes,
+          "with the OnDelete strategy, the old MachineSet shrinks as its Machines are deleted");
     }
   }
 

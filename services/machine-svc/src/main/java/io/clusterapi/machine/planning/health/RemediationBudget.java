@@ -49,8 +49,7 @@ record RemediationBudget(int left, String objection) {
    */
   static String restriction(MachineHealthCheck check) {
     MachineHealthCheckSpec.TriggerIf trigger = check.getSpec().remediation.triggerIf;
-    return
-        ("Not remediated: MachineHealthCheck %s remediates only while %s of its Machines"
+    return ("Not remediated: MachineHealthCheck %s remediates only while %s of its Machines"
             + " are unhealthy")
         .formatted(
             check.getMetadata().getName(),

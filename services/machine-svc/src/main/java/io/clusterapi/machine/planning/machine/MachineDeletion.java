@@ -68,7 +68,12 @@ public final class MachineDeletion {
     if (holder.isPresent()) {
       NodeDrain.cancel(scope);
       String name = holder.get().getMetadata().getName();
-      complete(scope, Note.of(MachineReason.Duplicate, "the instance and Node are kept, because Machine %s uses them", name));
+      complete(
+          scope,
+          Note.of(
+              MachineReason.Duplicate,
+              "the instance and Node are kept, because Machine %s uses them",
+              name));
       return;
     }
     if (MemberDeletionGuard.plan(othersStay(scope), scope)) {
@@ -131,7 +136,10 @@ public final class MachineDeletion {
       }
     }
     complete(
-        scope, new Note(MachineReason.DeletionCompleted, "the instance, bootstrap configuration and Node are gone"));
+        scope,
+        new Note(
+            MachineReason.DeletionCompleted,
+            "the instance, bootstrap configuration and Node are gone"));
   }
 
   private static void complete(MachineScope scope, Note because) {

@@ -101,7 +101,9 @@ public final class MachineUpdate {
               Objects.setAnnotation(machine, InPlaceOrder.ANNOTATION, order.text());
               Objects.setAnnotation(machine, InPlaceMarks.IN_PROGRESS, "");
               scope.because(
-                  new Note(MachineReason.InPlaceUpdating, "the control plane is updating the Machine in place"));
+                  new Note(
+                      MachineReason.InPlaceUpdating,
+                      "the control plane is updating the Machine in place"));
             });
   }
 
@@ -153,7 +155,9 @@ public final class MachineUpdate {
     Operation step =
         scope.operation(PREPARE, ChildNames.token(Mapper.valueToTree(target).toString()));
     if (ensureDone(
-        step, target, "updating the specs of the infrastructure machine and the bootstrap configuration")) {
+        step,
+        target,
+        "updating the specs of the infrastructure machine and the bootstrap configuration")) {
       machine.getSpec().version = target.version();
       machine.getSpec().failureDomain = target.failureDomain();
       JsonNode result =
@@ -164,7 +168,10 @@ public final class MachineUpdate {
       }
       Objects.setAnnotation(machine, Labels.BOOTSTRAP_TEMPLATE, target.bootstrapTemplate());
       setHookPending(machine, true);
-      scope.because(new Note(MachineReason.InPlaceUpdating, "the infrastructure machine and the bootstrap configuration are updated"));
+      scope.because(
+          new Note(
+              MachineReason.InPlaceUpdating,
+              "the infrastructure machine and the bootstrap configuration are updated"));
     }
     return step;
   }
@@ -173,7 +180,9 @@ public final class MachineUpdate {
     Operation step = InPlaceUpdater.call(scope, UPDATE);
     if (ensureDone(step, subject(scope), "calling the hook UpdateMachine")) {
       Objects.setAnnotation(scope.object(), InPlaceMarks.IN_PROGRESS, null);
-      scope.because(new Note(MachineReason.InPlaceUpdating, "the extension has finished updating the Machine"));
+      scope.because(
+          new Note(
+              MachineReason.InPlaceUpdating, "the extension has finished updating the Machine"));
     }
     return step;
   }

@@ -134,7 +134,8 @@ final class NodeConditions {
       case 0 -> "";
       case 1 -> "; 1 Node has no providerID: " + PROVIDER_ID_HINT;
       default ->
-          "; %d Nodes have no providerID: %s".formatted(summary.nodesWithoutProvider(), PROVIDER_ID_HINT);
+          "; %d Nodes have no providerID: %s"
+              .formatted(summary.nodesWithoutProvider(), PROVIDER_ID_HINT);
     };
   }
 

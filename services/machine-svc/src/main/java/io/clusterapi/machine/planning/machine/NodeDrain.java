@@ -175,7 +175,8 @@ public final class NodeDrain {
       if (!scope.now().isBefore(deadline)) {
         if (operation.state().isPresent()) {
           scope.because(
-              Note.of(reason, "timed out after %d s: %s", seconds, operation.describe(description)));
+              Note.of(
+                  reason, "timed out after %d s: %s", seconds, operation.describe(description)));
         }
         operation.forget();
         return true;

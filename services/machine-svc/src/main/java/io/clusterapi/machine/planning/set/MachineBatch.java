@@ -18,9 +18,12 @@ public record MachineBatch(int size, Optional<Limit> limit) {
   public enum Limit {
     /** Kubernetes supports 5,000 Nodes. The rest is room for rollouts. */
     MACHINES_OF_CLUSTER(
-        7_500, "a Cluster can have at most %d Machines; lower spec.replicas or use another Cluster"),
-    STARTING_OF_SET(200, "at most %d Machines of a MachineSet can wait for their instances at a time"),
-    STARTING_OF_CLUSTER(1_000, "at most %d Machines of a Cluster can wait for their instances at a time");
+        7_500,
+        "a Cluster can have at most %d Machines; lower spec.replicas or use another Cluster"),
+    STARTING_OF_SET(
+        200, "at most %d Machines of a MachineSet can wait for their instances at a time"),
+    STARTING_OF_CLUSTER(
+        1_000, "at most %d Machines of a Cluster can wait for their instances at a time");
 
     private final int max;
     private final String message;

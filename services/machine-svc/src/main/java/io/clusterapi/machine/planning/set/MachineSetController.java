@@ -199,7 +199,8 @@ public final class MachineSetController implements Controller<MachineSet> {
       }
       Optional<ZoneSpread> spread = ZoneSpread.of(set, scope.snapshot());
       if (spread.isEmpty()) {
-        return List.of("the Cluster's failure domains are unknown until its infrastructure is provisioned");
+        return List.of(
+            "the Cluster's failure domains are unknown until its infrastructure is provisioned");
       }
       MachineBatch batch = MachineBatch.next(difference, machines, Machines.of(scope.snapshot()));
       createMachines(batch.size(), machines.count(), spread.get(), scope);

@@ -86,7 +86,7 @@ class DeploymentHoldTest {
     edit(spec -> spec.template.spec.infrastructureRef.name = "larger");
     world.reactUntilQuiet();
     assertThat(Conditions.message(world.deployment().getStatus().conditions, "RollingOut"))
-        .contains("waits for")
+        .contains("is waiting for")
         .doesNotContain("still need");
 
     assertThat(versions()).containsExactly(OLD, OLD, OLD);

@@ -121,7 +121,8 @@ class MachineControllerTest extends MachineFixture {
     Objects.setLabel(labelled, "node.cluster.x-k8s.io/pool", "a");
     world.cluster.put(labelled);
     String sync = world.cluster.reconcile().begun().get(0);
-    world.cluster.fail(sync, "KubeconfigMissing", "Secret default/c1-kubeconfig has no key named value");
+    world.cluster.fail(
+        sync, "KubeconfigMissing", "Secret default/c1-kubeconfig has no key named value");
     Reconciliation failed = world.cluster.reconcile();
     assertThat(failed.begun()).isEmpty();
     assertThat(failed.nextWake()).contains(world.cluster.now().plusSeconds(20));

@@ -107,7 +107,7 @@ abstract class BalancingDriver<D> implements PartDriver {
     return AwsFailures.exception(
         Category.ALREADY_EXISTS,
         ("Cannot create %s %s: one with this name already exists and does not belong to"
-            + " this cluster. Delete it if it is unused, or %s")
+                + " this cluster. Delete it if it is unused, or %s")
             .formatted(
                 what,
                 name,

@@ -175,7 +175,8 @@ public final class LoadBalancerDriver extends BalancingDriver<LoadBalancer> {
                     .orElseThrow(
                         () ->
                             AwsFailures.exception(
-                                Category.NOT_FOUND, "Load balancer " + id + " was not found in AWS")));
+                                Category.NOT_FOUND,
+                                "Load balancer " + id + " was not found in AWS")));
   }
 
   /** Sets subnets and security groups as declared. */

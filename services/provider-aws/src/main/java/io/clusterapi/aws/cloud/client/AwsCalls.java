@@ -316,7 +316,7 @@ public final class AwsCalls {
               AwsFailures.exception(
                   Category.INVALID,
                   ("spec.region is \"%s\", which is not a valid region name. Create the"
-                      + " AWSCluster again with a region such as eu-central-1")
+                          + " AWSCluster again with a region such as eu-central-1")
                       .formatted(account.scope())));
     }
     return call.get();

@@ -156,7 +156,7 @@ final class Principals {
       default ->
           throw AwsFailures.exception(
               Category.UNAUTHORIZED,
-                  "Cannot get credentials from the unsupported identity kind " + identity.kind());
+              "Cannot get credentials from the unsupported identity kind " + identity.kind());
     };
   }
 

@@ -93,7 +93,7 @@ abstract class EksDriver implements PartDriver {
                 throw AwsFailures.exception(
                     Category.NOT_YET,
                     ("The EKS cluster %s does not have this object's ownership tag %s, so"
-                        + " the provider does not modify it")
+                            + " the provider does not modify it")
                         .formatted(name, AwsTags.OWNER_UID));
               }
             });
@@ -102,7 +102,8 @@ abstract class EksDriver implements PartDriver {
   /** Fails an observation as "not found" if these tags name another owner. */
   static void rejectSuccessor(Map<String, String> tags, PartWatchRequest part) {
     if (!tags.getOrDefault(AwsTags.OWNER_UID, part.mark()).equals(part.mark())) {
-      throw AwsFailures.exception(Category.NOT_FOUND, part.id() + " has the ownership tag of another object");
+      throw AwsFailures.exception(
+          Category.NOT_FOUND, part.id() + " has the ownership tag of another object");
     }
   }
 

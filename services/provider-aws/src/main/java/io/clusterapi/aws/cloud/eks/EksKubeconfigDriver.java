@@ -92,8 +92,8 @@ final class EksKubeconfigDriver extends KubeconfigDriver {
                 throw AwsFailures.exception(
                     Category.NOT_YET,
                     ("spec.identityRef: the identity's AWS account has no EKS cluster %s"
-                        + " that belongs to this object, so the provider issues no token: use an"
-                        + " identity for the cluster's account")
+                            + " that belongs to this object, so the provider issues no token: use an"
+                            + " identity for the cluster's account")
                         .formatted(name));
               }
               seenIn.put(attempt.owner().mark(), attempt.account());

@@ -78,8 +78,8 @@ public final class EksNameDriver extends LookedUpDriver {
                 throw AwsFailures.exception(
                     Category.ALREADY_EXISTS,
                     ("spec.eksClusterName: another namespace has a cluster %s in this AWS"
-                        + " account, and an EKS token for that name is valid in every region:"
-                        + " create the AWSManagedControlPlane with another name")
+                            + " account, and an EKS token for that name is valid in every region:"
+                            + " create the AWSManagedControlPlane with another name")
                         .formatted(name));
               }
             })

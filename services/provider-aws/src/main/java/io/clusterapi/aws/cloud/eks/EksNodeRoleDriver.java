@@ -77,8 +77,8 @@ final class EksNodeRoleDriver extends EksDriver {
                 throw AwsFailures.exception(
                     Category.NOT_YET,
                     ("spec.accessEntries: workers with the role %s need an entry of the"
-                        + " type ec2_linux, found %s: remove that entry, so that the provider"
-                        + " can create the correct one")
+                            + " type ec2_linux, found %s: remove that entry, so that the provider"
+                            + " can create the correct one")
                         .formatted(role, entry.type().toLowerCase(Locale.ROOT)));
               }
             })
@@ -175,8 +175,8 @@ final class EksNodeRoleDriver extends EksDriver {
         found ->
             found
                 ? Sighting.of(part.id(), Presence.READY, Map.of())
-                : Sighting.drift(part.id(), Map.of(),
-                    "the IAM role is not authorized to register Nodes"));
+                : Sighting.drift(
+                    part.id(), Map.of(), "the IAM role is not authorized to register Nodes"));
   }
 
   /**
@@ -203,7 +203,7 @@ final class EksNodeRoleDriver extends EksDriver {
                 AwsFailures.exception(
                     Category.NOT_YET,
                     ("iamInstanceProfile: the instance profile %s does not exist or has no"
-                        + " IAM role: create it with a role")
+                            + " IAM role: create it with a role")
                         .formatted(profile)))
         .onFailure(failure -> CloudException.is(failure, Category.UNAUTHORIZED))
         .recoverWithUni(() -> findRoleOfSameName(account, profile));
@@ -225,8 +225,8 @@ final class EksNodeRoleDriver extends EksDriver {
                 AwsFailures.exception(
                     Category.UNAUTHORIZED,
                     ("iamInstanceProfile: the provider has no permission to read the"
-                        + " instance profile %s, and found no IAM role of that name: allow"
-                        + " iam:GetInstanceProfile")
+                            + " instance profile %s, and found no IAM role of that name: allow"
+                            + " iam:GetInstanceProfile")
                         .formatted(profile)));
   }
 }

@@ -160,7 +160,8 @@ final class EksSettingsDriver extends EksDriver {
                           Sighting.drift(
                               part.id(),
                               attributes(cluster, ""),
-                              "the EKS cluster differs from the spec and needs the call " + step.action()))
+                              "the EKS cluster differs from the spec and needs the call "
+                                  + step.action()))
                   .orElseGet(
                       () ->
                           Sighting.of(

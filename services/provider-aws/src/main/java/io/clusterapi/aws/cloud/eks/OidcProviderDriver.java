@@ -138,7 +138,8 @@ final class OidcProviderDriver implements PartDriver {
             found -> {
               if (!EksDriver.isMine(IamTags.map(found), attempt)) {
                 throw AwsFailures.exception(
-                    Category.ENDED, "The OIDC provider " + arn + " does not have this object's ownership tag");
+                    Category.ENDED,
+                    "The OIDC provider " + arn + " does not have this object's ownership tag");
               }
             });
   }

@@ -83,7 +83,8 @@ public final class OwnRoleDriver implements PartDriver {
             role -> {
               if (!isMine(role, attempt)) {
                 throw AwsFailures.exception(
-                    Category.ENDED, "The role " + arn + " no longer has this object's ownership tag");
+                    Category.ENDED,
+                    "The role " + arn + " no longer has this object's ownership tag");
               }
             });
   }
@@ -114,8 +115,8 @@ public final class OwnRoleDriver implements PartDriver {
                 AwsFailures.exception(
                     Category.ALREADY_EXISTS,
                     ("spec.roleName: the role %s exists, and the provider attaches policies"
-                        + " only to a role that it created: leave out roleAdditionalPolicies, or"
-                        + " create the object again without roleName")
+                            + " only to a role that it created: leave out roleAdditionalPolicies, or"
+                            + " create the object again without roleName")
                         .formatted(wanted.name())));
   }
 
@@ -189,7 +190,7 @@ public final class OwnRoleDriver implements PartDriver {
                             AwsFailures.exception(
                                 Category.NOT_YET,
                                 ("spec.roleAdditionalPolicies: the IAM policy %s does not"
-                                    + " exist: create it, or correct the ARN")
+                                        + " exist: create it, or correct the ARN")
                                     .formatted(policy))))
         .onItem()
         .ignoreAsUni();

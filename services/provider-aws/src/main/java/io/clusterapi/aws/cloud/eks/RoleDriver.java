@@ -40,7 +40,7 @@ public final class RoleDriver extends LookedUpDriver {
                 AwsFailures.exception(
                     Category.NOT_YET,
                     ("spec.roleName: the IAM role %s does not exist: create it, for example"
-                        + " with clusterawsadm")
+                            + " with clusterawsadm")
                         .formatted(name)))
         .map(answer -> Optional.of(answer.role().arn()));
   }

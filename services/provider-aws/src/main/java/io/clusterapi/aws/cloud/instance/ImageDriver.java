@@ -84,7 +84,7 @@ public final class ImageDriver extends LookedUpDriver {
                 AwsFailures.exception(
                     Category.NOT_YET,
                     ("Found no EKS image under the SSM parameter %s in %s: choose another"
-                        + " version or set %s")
+                            + " version or set %s")
                         .formatted(name, attempt.account().scope(), imageField(attempt))))
         .map(Optional::of);
   }
@@ -147,7 +147,7 @@ public final class ImageDriver extends LookedUpDriver {
               }
               String problem =
                   ("Expected a %s image of owner %s named %s, found none in %s: publish one"
-                      + " or set %s")
+                          + " or set %s")
                       .formatted(
                           cpu,
                           image.owner(),

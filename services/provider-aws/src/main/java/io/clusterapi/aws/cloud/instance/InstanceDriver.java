@@ -126,12 +126,12 @@ public final class InstanceDriver extends Ec2Driver {
           Category.NOT_YET,
           attempt.key().equals(PartKinds.KEY_BASTION)
               ? "A bastion needs a public subnet and the network has none: add one to"
-                    + " spec.network.subnets, or set spec.bastion.enabled to false"
+                  + " spec.network.subnets, or set spec.bastion.enabled to false"
               : instance.subnet().isEmpty()
                   ? "The cluster has no suitable subnet for this instance: see the"
-                        + " condition InstanceReady of the AWSMachine"
+                      + " condition InstanceReady of the AWSMachine"
                   : "The cluster has no security groups for this instance: add some to"
-                        + " spec.additionalSecurityGroups");
+                      + " spec.additionalSecurityGroups");
     }
     return userDataSource
         .of(attempt, instance)
@@ -186,7 +186,7 @@ public final class InstanceDriver extends Ec2Driver {
                 throw AwsFailures.exception(
                     Category.UNKNOWN_OUTCOME,
                     ("An earlier RunInstances call for %s had different parameters: the"
-                        + " provider searches for that instance before it launches another one")
+                            + " provider searches for that instance before it launches another one")
                         .formatted(attempt.owner().name()));
               }
               String token =

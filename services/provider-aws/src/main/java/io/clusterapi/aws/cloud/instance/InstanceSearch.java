@@ -111,7 +111,7 @@ public final class InstanceSearch {
           ? AwsFailures.exception(
               Category.NOT_YET,
               ("spec.subnet.id: the cluster's VPC has no subnet %s: use another subnet in a"
-                  + " new template")
+                      + " new template")
                   .formatted(instance.subnet()))
           : nothing(
               "spec.subnet",
@@ -138,8 +138,8 @@ public final class InstanceSearch {
         : AwsFailures.exception(
             Category.NOT_YET,
             ("spec.subnet.filters: the Machine must run in %s, but the matching subnets are"
-                + " in %s: make a subnet in that zone match the filters, or correct the filters"
-                + " in a new template")
+                    + " in %s: make a subnet in that zone match the filters, or correct the filters"
+                    + " in a new template")
                 .formatted(zone.orElseThrow(), zones));
   }
 

@@ -125,7 +125,7 @@ final class ExistingVpc {
     return AwsFailures.exception(
         Category.NOT_YET,
         ("spec.network.vpc.ipv6: expected an IPv4 and an IPv6 range in the VPC and in each"
-            + " subnet, found only one in %s: add the other range in AWS")
+                + " subnet, found only one in %s: add the other range in AWS")
             .formatted(id));
   }
 

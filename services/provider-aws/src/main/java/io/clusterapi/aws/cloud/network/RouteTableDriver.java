@@ -132,7 +132,8 @@ public final class RouteTableDriver extends Ec2Driver {
                     .orElseThrow(
                         () ->
                             AwsFailures.exception(
-                                Category.NOT_FOUND, "Route table " + id + " was not found in AWS")));
+                                Category.NOT_FOUND,
+                                "Route table " + id + " was not found in AWS")));
   }
 
   /** The keys of the targets' parts, by destination. */

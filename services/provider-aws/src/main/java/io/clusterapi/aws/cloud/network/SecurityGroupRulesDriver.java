@@ -136,7 +136,8 @@ public final class SecurityGroupRulesDriver implements PartDriver {
                     .orElseThrow(
                         () ->
                             AwsFailures.exception(
-                                Category.NOT_FOUND, "Security group " + id + " was not found in AWS")));
+                                Category.NOT_FOUND,
+                                "Security group " + id + " was not found in AWS")));
   }
 
   private Uni<Void> authorize(Account account, String id, List<IpPermission> rules) {
@@ -269,7 +270,8 @@ public final class SecurityGroupRulesDriver implements PartDriver {
     return same
         ? Sighting.of(part.id(), Presence.READY, Map.of()).proving(Set.of(group.groupId()))
         : Sighting.drift(
-            part.id(), Map.of(),
-                "The rules of security group " + part.id() + " differ from the spec");
+            part.id(),
+            Map.of(),
+            "The rules of security group " + part.id() + " differ from the spec");
   }
 }

@@ -111,7 +111,8 @@ public final class VpcDriver extends Ec2Driver {
                         () ->
                             AwsFailures.exception(
                                 Category.NOT_YET,
-                                "AWS has not assigned an IPv6 range to the VPC %s yet".formatted(id))));
+                                "AWS has not assigned an IPv6 range to the VPC %s yet"
+                                    .formatted(id))));
   }
 
   static Optional<String> ipv6Range(Vpc vpc) {
@@ -166,7 +167,8 @@ public final class VpcDriver extends Ec2Driver {
                           () ->
                               AwsFailures.exception(
                                   Category.NOT_FOUND,
-                                  "The default security group of %s was not found in AWS".formatted(id)));
+                                  "The default security group of %s was not found in AWS"
+                                      .formatted(id)));
               Uni<Void> in =
                   group.ipPermissions().isEmpty()
                       ? nothing()

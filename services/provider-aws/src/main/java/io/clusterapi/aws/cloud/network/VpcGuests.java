@@ -59,7 +59,7 @@ final class VpcGuests {
                 throw AwsFailures.exception(
                     Category.IN_USE,
                     ("The VPC %s is still used by %s: delete these clusters, or the"
-                        + " security groups that they left behind")
+                            + " security groups that they left behind")
                         .formatted(vpc, String.join(", ", guests)));
               }
             })

@@ -156,10 +156,10 @@ public final class BucketDriver implements PartDriver {
             Category.ALREADY_EXISTS,
             (strangers.stream().allMatch(BucketMark::namesNoNamespace)
                     ? "spec.s3Bucket.name: the bucket %s is used by another cluster whose"
-                          + " ownership marker, written by an earlier release, has no namespace:"
-                          + " upgrade and unpause that cluster, or choose another name"
+                        + " ownership marker, written by an earlier release, has no namespace:"
+                        + " upgrade and unpause that cluster, or choose another name"
                     : "spec.s3Bucket.name: the bucket %s belongs to a cluster in another"
-                          + " namespace: choose another name")
+                        + " namespace: choose another name")
                 .formatted(own.bucket()));
     Uni<?> withdrawal =
         marks.containsKey(own.key())
@@ -260,7 +260,7 @@ public final class BucketDriver implements PartDriver {
                 throw AwsFailures.exception(
                     Category.NOT_YET,
                     ("Another cluster has just changed the bucket %s; the provider will"
-                        + " write the bucket policy again")
+                            + " write the bucket policy again")
                         .formatted(bucket));
               }
             });

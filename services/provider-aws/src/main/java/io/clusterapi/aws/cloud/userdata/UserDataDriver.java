@@ -84,7 +84,7 @@ public final class UserDataDriver implements PartDriver {
                 throw AwsFailures.exception(
                     Category.INVALID,
                     ("The bootstrap data is too large: it needs %d secrets, but the limit"
-                        + " is %d: shorten the files in the bootstrap configuration")
+                            + " is %d: shorten the files in the bootstrap configuration")
                         .formatted(chunks.size(), backend.mostChunks()));
               }
               return Multi.createFrom()

@@ -56,7 +56,7 @@ public final class InstanceTypeCheck {
             zones.isEmpty()
                 ? question.unknown(
                     ("The subnet is not one of the cluster's subnets, so its zone is"
-                        + " unknown; %s is offered in %s")
+                            + " unknown; %s is offered in %s")
                         .formatted(type, offered),
                     "Check the subnet and its zone yourself")
                 : question.passed("AWS offers %s in %s".formatted(type, String.join(", ", zones))));

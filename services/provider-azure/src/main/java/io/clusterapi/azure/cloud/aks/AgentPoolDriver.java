@@ -111,7 +111,8 @@ final class AgentPoolDriver implements PartDriver {
   private static OperationFailure busy(String id) {
     return OperationFailure.throttled(
         PartGraph.AWAITING_READS,
-        "Agent pool %s is waiting for AKS to finish its current operation".formatted(AgentPool.nameOf(id)),
+        "Agent pool %s is waiting for AKS to finish its current operation"
+            .formatted(AgentPool.nameOf(id)),
         LOOK_AGAIN);
   }
 

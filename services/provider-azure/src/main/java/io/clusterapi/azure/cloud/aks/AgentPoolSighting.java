@@ -104,7 +104,7 @@ record AgentPoolSighting(PartWatchRequest part, FoundAgentPool found, JsonNode o
     if (!unfinished) {
       return found.needsSpare(wanted) && AgentPool.hasAutoscaler(found.profile())
           ? ("AKS keeps the last machine of System pool %s until its autoscaler adds another. If"
-                    + " this persists, raise the autoscaler's limits")
+                  + " this persists, raise the autoscaler's limits")
               .formatted(name)
           : "";
     }

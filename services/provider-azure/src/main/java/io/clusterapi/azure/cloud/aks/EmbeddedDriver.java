@@ -445,7 +445,8 @@ abstract class EmbeddedDriver implements PartDriver {
     return AzureFailures.exception(
         Category.NOT_YET,
         "",
-        "%s is in the state %s; the provider waits for the operation to finish".formatted(id, state(found)));
+        "%s is in the state %s; the provider waits for the operation to finish"
+            .formatted(id, state(found)));
   }
 
   static OperationFailure lookingAgain(String id) {

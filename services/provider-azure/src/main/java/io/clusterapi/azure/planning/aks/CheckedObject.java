@@ -82,7 +82,7 @@ public record CheckedObject(String kind, String name, Declaration declaration) {
             type == ArmType.MANAGED_CLUSTER
                 ? "Choose another name or resource group"
                 : "Choose another name, or use the existing resource with the annotation"
-                      + " serviceoperator.azure.com/reconcile-policy: skip");
+                    + " serviceoperator.azure.com/reconcile-policy: skip");
     return Optional.of(
         Probe.of(
             question,
@@ -100,7 +100,8 @@ public record CheckedObject(String kind, String name, Declaration declaration) {
                         .isPresent()
                     ? question.failed(id + " exists and does not belong to this object")
                     : question.passed(
-                        "The name of %s is available, or already belongs to this object".formatted(resource))));
+                        "The name of %s is available, or already belongs to this object"
+                            .formatted(resource))));
   }
 
   Probe<?> probeExistence(FieldRef field, ArmType type, String id) {

@@ -98,8 +98,8 @@ public interface Credentials {
       throw VSphereFailures.exception(
           Category.UNAUTHORIZED,
           ("spec.server is %s, and %s may not be used with that server. Ask an administrator to"
-                   + " add the server to %s, or reference a Secret with your own credentials in"
-                   + " spec.identityRef")
+                  + " add the server to %s, or reference a Secret with your own credentials in"
+                  + " spec.identityRef")
               .formatted(account.server(), whose, list));
     }
   }

@@ -117,8 +117,9 @@ final class VCenter {
                 body.child("returnval")
                     .flatMap(content -> content.child("about"))
                     .orElseThrow(
-                        () -> new IllegalArgumentException(
-                            "the response contains no information about vCenter")));
+                        () ->
+                            new IllegalArgumentException(
+                                "the response contains no information about vCenter")));
   }
 
   /**

@@ -72,7 +72,7 @@ public final class VSphereFailures {
           Category.UNAUTHORIZED,
           action
               + ": vCenter's certificate is not trusted: set spec.thumbprint to its fingerprint,"
-                + " or add its CA to the provider's trust store");
+              + " or add its CA to the provider's trust store");
     }
     if (failure instanceof ConnectException) {
       return exception(

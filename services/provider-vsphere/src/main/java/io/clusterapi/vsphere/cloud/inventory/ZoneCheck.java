@@ -234,7 +234,9 @@ final class ZoneCheck {
       return item(
           problem(
               reason,
-                  "%s.type is %s, but spec.topology specifies no object of that type", domain(field), tag.type()));
+              "%s.type is %s, but spec.topology specifies no object of that type",
+              domain(field),
+              tag.type()));
     }
     return new AttachedTags(calls, account)
         .without(tag, objects)

@@ -103,8 +103,8 @@ public final class MachineDriver implements PartDriver {
     return OperationFailure.throttled(
         "WaitingForClone",
         ("vCenter has no virtual machine with instanceUuid %s yet, but %d clones that began before"
-                 + " its deletion are still running: the provider keeps looking for it until they"
-                 + " finish")
+                + " its deletion are still running: the provider keeps looking for it until they"
+                + " finish")
             .formatted(uuid, clones),
         LOOK_AGAIN);
   }

@@ -68,7 +68,7 @@ final class PowerOff {
         wanted.mode().equals("trySoft")
             ? "it will be powered off forcibly after %d s".formatted(wanted.softTimeoutSeconds())
             : "powerOffMode soft waits indefinitely: set trySoft or hard on this VSphereMachine to"
-                  + " force a power-off";
+                + " force a power-off";
     return OperationFailure.throttled(
         "GuestSoftPowerOff",
         "The guest was asked to shut down %d s ago; %s".formatted(waited.toSeconds(), end),

@@ -82,7 +82,7 @@ public final class StoragePolicies {
     return VSphereFailures.exception(
         Category.NOT_YET,
         ("spec.storagePolicyName: storage policy %s does not exist, vCenter has %s: name one of"
-                + " them in a new")
+                    + " them in a new")
                 .formatted(name, all.stream().map(profile -> profile.at("name")).toList())
             + " template, or create it");
   }
@@ -162,11 +162,11 @@ public final class StoragePolicies {
           named ? Category.INVALID : Category.NOT_YET,
           named
               ? ("spec.datastore: %s is not compatible with storage policy %s: choose a compatible"
-                         + " datastore, or none, in a new template")
+                      + " datastore, or none, in a new template")
                   .formatted(machine.placement().datastore(), policy)
               : ("spec.storagePolicyName: no datastore of the compute cluster is compatible with"
-                         + " %s, or all compatible ones are in maintenance mode: choose another"
-                         + " policy in a new template, or add a datastore")
+                      + " %s, or all compatible ones are in maintenance mode: choose another"
+                      + " policy in a new template, or add a datastore")
                   .formatted(policy));
     }
     return fitting.get(Math.floorMod(machine.instanceUuid().hashCode(), fitting.size()));

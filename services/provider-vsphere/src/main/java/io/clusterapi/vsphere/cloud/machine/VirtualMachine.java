@@ -158,8 +158,7 @@ public final class VirtualMachine {
       Params.Device device = devices.get(i);
       String mac = i < macs.size() ? macs.get(i) : "";
       if (!device.noAddressExpected() && addresses(mac).isEmpty()) {
-        return
-            "it is powered on and VMware Tools is running; device %d on %s (%s) has no address yet"
+        return "it is powered on and VMware Tools is running; device %d on %s (%s) has no address yet"
             .formatted(i, device.network(), mac);
       }
     }

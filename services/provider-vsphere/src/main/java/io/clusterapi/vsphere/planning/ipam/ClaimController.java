@@ -68,8 +68,8 @@ public final class ClaimController implements Controller<IPAddressClaim> {
     Optional<IPAddress> own = namesake.filter(address -> holds(claim, address));
     if (Marks.deleting(claim)) {
       if (claim.getMetadata().getFinalizers().equals(List.of(FINALIZER))) {
-        Note because = Note.of(IpamReason.AddressReleased,
-            "IPAddressClaim %s is being deleted", name);
+        Note because =
+            Note.of(IpamReason.AddressReleased, "IPAddressClaim %s is being deleted", name);
         own.ifPresent(address -> plan.effect(new Effect.Delete(address, because)));
         claim.removeFinalizer(FINALIZER);
       }

@@ -17,8 +17,8 @@ public final class AzureFieldRules {
 
   public static void tags(JsonNode tags, String path, Problems problems) {
     if (tags.size() > MOST_TAGS) {
-      problems.invalid(path, Integer.toString(tags.size()),
-          "must have at most " + MOST_TAGS + " tags");
+      problems.invalid(
+          path, Integer.toString(tags.size()), "must have at most " + MOST_TAGS + " tags");
     }
     for (Iterator<Map.Entry<String, JsonNode>> it = tags.fields(); it.hasNext(); ) {
       Map.Entry<String, JsonNode> tag = it.next();

@@ -107,7 +107,7 @@ final class AWSBalancerPlacementRules {
       problems.forbidden(
           "spec." + subnetsField,
           ("the load balancer already uses the subnets %s: keep them, and add only subnets"
-              + " in other zones")
+                  + " in other zones")
               .formatted(used));
     }
     for (JsonNode earlier : Trees.at(old, "spec." + listenersField)) {

@@ -19,7 +19,9 @@ final class AWSClusterControllerIdentityRules implements Rules {
   public void validate(ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
     String name = object.path("metadata").path("name").asText();
     if (!name.equals("default")) {
-      problems.invalid("metadata.name", name,
+      problems.invalid(
+          "metadata.name",
+          name,
           "must be default, because only one AWSClusterControllerIdentity can exist");
     }
     IdentityRules.checkAllowedNamespaces(object.path("spec"), problems);

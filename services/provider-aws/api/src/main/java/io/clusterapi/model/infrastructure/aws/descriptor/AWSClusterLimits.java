@@ -102,18 +102,19 @@ public final class AWSClusterLimits {
     if (!eks && before.has("ipv6") != after.has("ipv6")) {
       problems.forbidden(
           path + "ipv6",
-              "the IP families cannot change after the VPC is created: create another cluster");
+          "the IP families cannot change after the VPC is created: create another cluster");
     }
     String closed = "emptyRoutesDefaultVPCSecurityGroup";
     if (before.path(closed).asBoolean() && !after.path(closed).asBoolean()) {
       problems.forbidden(
           path + closed,
-              "must remain true, because the provider cannot restore the rules of the"
-                  + " default security group");
+          "must remain true, because the provider cannot restore the rules of the"
+              + " default security group");
     }
     String names = "privateDnsHostnameTypeOnLaunch";
     if (before.path(names).asText().equals("resource-name") && !after.has(names)) {
-      problems.forbidden(path + names,
+      problems.forbidden(
+          path + names,
           "removing this field would not change the subnets from resource-name: set it to"
               + " ip-name instead");
     }
@@ -188,12 +189,12 @@ public final class AWSClusterLimits {
     String region = found.text("region");
     String partition = Partitions.of(region);
     if (region.isEmpty()) {
-      found.add("region",
-          "expected the name of an AWS region, for example eu-central-1, found none");
+      found.add(
+          "region", "expected the name of an AWS region, for example eu-central-1, found none");
     } else if (!found.text("partition").equals(partition)) {
       found.refuse(
           ("the region %s is in the partition %s, found %s: correct the partition, or"
-              + " remove this field")
+                  + " remove this field")
               .formatted(region, partition, found.text("partition")),
           "partition");
     }

@@ -16,8 +16,8 @@ final class AWSClusterRoleIdentityRules implements Rules {
   @Override
   public void validate(ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
     if (!object.path("spec").has("sourceIdentityRef")) {
-      problems.required("spec.sourceIdentityRef",
-          "must refer to the identity that assumes the role");
+      problems.required(
+          "spec.sourceIdentityRef", "must refer to the identity that assumes the role");
     }
     IdentityRules.checkAllowedNamespaces(object.path("spec"), problems);
   }

@@ -93,8 +93,8 @@ final class AWSClusterRules implements Rules {
     }
 
     if (name.equalsIgnoreCase(Trees.text(old, "status.networkStatus.apiServerElb.name"))) {
-      problems.invalid(path + ".name", name,
-          "must differ from the name of controlPlaneLoadBalancer");
+      problems.invalid(
+          path + ".name", name, "must differ from the name of controlPlaneLoadBalancer");
     }
   }
 
@@ -117,7 +117,8 @@ final class AWSClusterRules implements Rules {
     if (!made.isEmpty() && !type.equals(made) && !type.equals(typeBefore)) {
       problems.forbidden(
           path + ".loadBalancerType",
-          "the type of the existing load balancer cannot change to %s: keep %s".formatted(type, made));
+          "the type of the existing load balancer cannot change to %s: keep %s"
+              .formatted(type, made));
     }
     ChangedPaths.refuse(object, old, path + ".scheme", problems);
     ChangedPaths.refuse(object, old, path + ".name", problems);

@@ -64,8 +64,8 @@ final class AWSFieldRules {
       if (rule.path("natGatewaysIPsSource").asBoolean() && (ranges || groups)) {
         problems.forbidden(
             at,
-                "natGatewaysIPsSource cannot be used together with CIDR blocks or source"
-                    + " security groups");
+            "natGatewaysIPsSource cannot be used together with CIDR blocks or source"
+                + " security groups");
       } else if (ranges && groups) {
         problems.forbidden(at, "CIDR blocks and source security groups cannot be used together");
       }

@@ -60,8 +60,8 @@ final class AWSIgnitionRules {
           && ignition.path("storageType").asText().equals("UnencryptedUserData")) {
         problems.forbidden(
             at,
-                "cannot be set with storageType UnencryptedUserData, because it applies"
-                    + " only to downloads from the S3 bucket");
+            "cannot be set with storageType UnencryptedUserData, because it applies"
+                + " only to downloads from the S3 bucket");
       }
     }
     for (String field : List.of("httpProxy", "httpsProxy")) {

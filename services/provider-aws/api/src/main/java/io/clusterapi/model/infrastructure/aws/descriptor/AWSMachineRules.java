@@ -43,8 +43,8 @@ final class AWSMachineRules implements Rules {
         old -> {
           for (String path : ChangedPaths.between(old.path("spec"), object.path("spec"), "spec")) {
             if (!ChangedPaths.isIn(MUTABLE, path)) {
-              problems.forbidden(path,
-                  "cannot be modified; replace the Machine to change its instance");
+              problems.forbidden(
+                  path, "cannot be modified; replace the Machine to change its instance");
             }
           }
           if (!Trees.text(old, "spec.instanceID").isEmpty()) {

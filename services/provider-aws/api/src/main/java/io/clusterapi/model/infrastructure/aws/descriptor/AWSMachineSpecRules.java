@@ -31,8 +31,8 @@ final class AWSMachineSpecRules {
       String at = path + ".nonRootVolumes[" + i + "]";
       volume(volumes.get(i), at, problems);
       if (volumes.get(i).path("deviceName").asText().isEmpty()) {
-        problems.required(at + ".deviceName",
-            "must be set for every volume except the root volume");
+        problems.required(
+            at + ".deviceName", "must be set for every volume except the root volume");
       }
     }
     AWSFieldRules.elasticIpPool(spec.path("elasticIpPool"), path + ".elasticIpPool", problems);

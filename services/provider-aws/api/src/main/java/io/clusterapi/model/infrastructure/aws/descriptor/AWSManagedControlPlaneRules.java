@@ -114,12 +114,14 @@ final class AWSManagedControlPlaneRules implements Rules {
     }
     if (Trees.at(old, "spec.logging").valueStream().anyMatch(log -> log.asBoolean())
         && !object.path("spec").has("logging")) {
-      problems.forbidden("spec.logging",
+      problems.forbidden(
+          "spec.logging",
           "removing this field would not disable the logs in EKS: set each log to false first");
     }
     if (Trees.text(old, "spec.upgradePolicy").equals("standard")
         && !object.path("spec").has("upgradePolicy")) {
-      problems.forbidden("spec.upgradePolicy",
+      problems.forbidden(
+          "spec.upgradePolicy",
           "removing this field would not change the policy from standard in EKS: set it to"
               + " extended first");
     }

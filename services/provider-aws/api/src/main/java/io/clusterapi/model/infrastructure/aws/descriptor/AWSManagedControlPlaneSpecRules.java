@@ -63,8 +63,8 @@ final class AWSManagedControlPlaneSpecRules {
           path + ".network.vpc.availabilityZoneUsageLimit", zones, "EKS needs at least 2 zones");
     }
     if (spec.has("encryptionConfig") && Trees.text(spec, "encryptionConfig.provider").isEmpty()) {
-      problems.required(path + ".encryptionConfig.provider",
-          "must be the ARN or alias of a KMS key");
+      problems.required(
+          path + ".encryptionConfig.provider", "must be the ARN or alias of a KMS key");
     }
     if (Trees.at(spec, "encryptionConfig.resources")
         .valueStream()
@@ -88,8 +88,9 @@ final class AWSManagedControlPlaneSpecRules {
     }
     Stream.of("identityProviderConfigName", "clientId")
         .filter(field -> Trees.text(config, field).isEmpty())
-        .forEach(field -> problems.required(path + "." + field,
-            "must be set for an OIDC identity provider"));
+        .forEach(
+            field ->
+                problems.required(path + "." + field, "must be set for an OIDC identity provider"));
     String url = Trees.text(config, "issuerUrl");
     if (!url.startsWith("https://")) {
       problems.invalid(path + ".issuerUrl", url, "must begin with https://");
@@ -171,8 +172,8 @@ final class AWSManagedControlPlaneSpecRules {
           .filter(field -> !entry.path(field).isEmpty())
           .forEach(
               field ->
-                  problems.forbidden(path + "." + field,
-                      "cannot be set for an access entry of type " + type));
+                  problems.forbidden(
+                      path + "." + field, "cannot be set for an access entry of type " + type));
     }
     for (int i = 0; i < entry.path("accessPolicies").size(); i++) {
       JsonNode scope = entry.path("accessPolicies").get(i).path("accessScope");

@@ -81,7 +81,7 @@ final class AWSSubnetRules {
       found.add(
           VPC + "cidrBlock",
           ("%s is too small for the default subnets: use a /%d or larger range, or declare"
-              + " spec.network.subnets")
+                  + " spec.network.subnets")
               .formatted(text, SMALLEST_DIVIDED));
     }
     List<Cidr> ranges = new ArrayList<>(List.of(primary.get()));
@@ -189,7 +189,8 @@ final class AWSSubnetRules {
     if (!range.equals(primaryRange(Trees.text(spec, VPC + "cidrBlock")))) {
       problems.forbidden(
           "spec." + VPC + "cidrBlock",
-          "the VPC was created with %s: keep that value, and add ranges to spec.%s".formatted(range, RANGES));
+          "the VPC was created with %s: keep that value, and add ranges to spec.%s"
+              .formatted(range, RANGES));
     }
     List<Subnet> before = subnets(Trees.at(old, SUBNETS));
     List<Subnet> after = subnets(Trees.at(spec, SUBNETS));

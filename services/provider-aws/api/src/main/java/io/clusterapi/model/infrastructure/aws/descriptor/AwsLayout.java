@@ -48,7 +48,8 @@ final class AwsLayout implements UpstreamLayout {
               field ->
                   objects.refuse(
                       cluster,
-                      "has %s.\nSuch a cluster cannot move from or to upstream Cluster API.".formatted(field)));
+                      "has %s.\nSuch a cluster cannot move from or to upstream Cluster API."
+                          .formatted(field)));
     }
   }
 }

@@ -30,7 +30,7 @@ final class ChosenValues {
             one ->
                 problems.warn(
                     ("spec.network.%s: the provider creates this resource and overwrites %s"
-                        + " with its ID: remove this field")
+                            + " with its ID: remove this field")
                         .formatted(one.getKey(), one.getValue())));
   }
 
@@ -61,7 +61,8 @@ final class ChosenValues {
             .map(old -> Trees.at(old, field).equals(endpoint))
             .orElseGet(() -> looksMoved(Trees.at(object, spec)));
     if (declared && !known) {
-      problems.warn(field + ": EKS assigns the endpoint, which overwrites this value: remove this field");
+      problems.warn(
+          field + ": EKS assigns the endpoint, which overwrites this value: remove this field");
     }
   }
 

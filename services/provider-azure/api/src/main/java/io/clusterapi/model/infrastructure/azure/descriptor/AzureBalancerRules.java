@@ -130,17 +130,16 @@ final class AzureBalancerRules {
     for (int i = 0; i < frontends.size(); i++) {
       String at = path + ".frontendIPs[" + i + "]";
       if (Trees.text(frontends.get(i), "publicIP.name").isEmpty()) {
-        problems.required(at + ".publicIP.name",
-            "an outbound load balancer requires a public IP address");
+        problems.required(
+            at + ".publicIP.name", "an outbound load balancer requires a public IP address");
       }
       if (!frontends.get(i).path("privateIP").asText().isEmpty()) {
-        problems.forbidden(at + ".privateIP",
-            "a public load balancer cannot have a private IP address");
+        problems.forbidden(
+            at + ".privateIP", "a public load balancer cannot have a private IP address");
       }
     }
     if (balancer.path("type").asText().equals("Internal")) {
-      problems.invalid(
-          path + ".type", "Internal", "an outbound load balancer must be Public");
+      problems.invalid(path + ".type", "Internal", "an outbound load balancer must be Public");
     }
   }
 
@@ -198,8 +197,7 @@ final class AzureBalancerRules {
         if (fixed && after.valueStream().noneMatch(before::equals)) {
           problems.forbidden(
               path + ".frontendIPs",
-              "the entry %s cannot be removed or changed"
-                  .formatted(before.path("name").asText()));
+              "the entry %s cannot be removed or changed".formatted(before.path("name").asText()));
         }
       }
     }

@@ -71,7 +71,7 @@ final class AzureClusterIdentityRules implements Rules {
     if (password && !secret) {
       problems.required(
           "spec.clientSecret.name",
-              "a service principal requires a Secret with its password in the key clientSecret");
+          "a service principal requires a Secret with its password in the key clientSecret");
     }
     if (type.equals("ServicePrincipalCertificate") && secret == file) {
       problems.required(
@@ -80,8 +80,8 @@ final class AzureClusterIdentityRules implements Rules {
     }
     boolean byIdentity = type.equals("UserAssignedMSI") || type.equals("WorkloadIdentity");
     if (byIdentity && secret) {
-      problems.forbidden("spec.clientSecret", "credentials of type " + type +
-          " do not use a password");
+      problems.forbidden(
+          "spec.clientSecret", "credentials of type " + type + " do not use a password");
     }
     if (!type.equals("UserAssignedIdentityCredential") && credentials) {
       problems.forbidden(path, "can only be set when type is UserAssignedIdentityCredential");

@@ -78,7 +78,7 @@ final class AzureClusterRules implements Rules {
           "must be at most "
               + LONGEST_NAME
               + " lower-case letters, digits and hyphens, because Azure resource names are derived"
-                + " from it");
+              + " from it");
     }
     JsonNode spec = object.path("spec");
     AzureClusterSpecRules.check(spec, "spec", problems);
@@ -115,8 +115,9 @@ final class AzureClusterRules implements Rules {
       all.addAll(AzureAddressRules.findUnusable(object));
     }
     if (Trees.text(object, "spec.subscriptionID").isEmpty()) {
-      all.add(FieldError.required("spec.subscriptionID",
-          "must specify the ID of an Azure subscription"));
+      all.add(
+          FieldError.required(
+              "spec.subscriptionID", "must specify the ID of an Azure subscription"));
     }
     JsonNode subnets = Trees.at(object, "spec.networkSpec.subnets");
     for (int i = 0; i < subnets.size(); i++) {
@@ -125,7 +126,7 @@ final class AzureClusterRules implements Rules {
         all.add(
             FieldError.required(
                 "spec.networkSpec.subnets[" + i + "].cidrBlocks",
-                    "must specify an IPv4 range within the virtual network"));
+                "must specify an IPv4 range within the virtual network"));
       }
     }
     return all;
@@ -227,9 +228,7 @@ final class AzureClusterRules implements Rules {
       if (!found) {
         problems.forbidden(
             "spec.networkSpec.subnets",
-            "the subnet "
-                + before.path("name").asText()
-                + " cannot be removed or renamed");
+            "the subnet " + before.path("name").asText() + " cannot be removed or renamed");
       }
     }
   }

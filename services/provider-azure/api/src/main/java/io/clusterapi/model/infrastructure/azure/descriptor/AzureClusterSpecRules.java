@@ -96,8 +96,9 @@ final class AzureClusterSpecRules {
     JsonNode peerings = vnet.path("peerings");
     if (peerings.size() > MOST_PEERINGS) {
       problems.invalid(
-          path, Integer.toString(peerings.size()),
-              "must have at most " + MOST_PEERINGS + " peerings");
+          path,
+          Integer.toString(peerings.size()),
+          "must have at most " + MOST_PEERINGS + " peerings");
       return;
     }
     Set<String> names = new HashSet<>(Set.of(vnet.path("name").asText().toLowerCase(Locale.ROOT)));

@@ -79,7 +79,7 @@ final class AzureMachinePoolRules implements Rules {
     if (isZero(object, ROLLING + ".maxUnavailable", "0", problems) && noSurge) {
       problems.forbidden(
           ROLLING,
-              "maxSurge and maxUnavailable cannot both be 0: no instance could ever be replaced");
+          "maxSurge and maxUnavailable cannot both be 0: no instance could ever be replaced");
     }
     existing.filter(NotCreated::mayHaveMain).ifPresent(old -> checkUpdate(object, old, problems));
   }

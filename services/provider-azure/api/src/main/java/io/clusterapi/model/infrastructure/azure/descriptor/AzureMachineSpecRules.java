@@ -139,7 +139,7 @@ final class AzureMachineSpecRules {
     if (kind.equals("UserAssigned") && !named) {
       problems.required(
           path + ".userAssignedIdentities",
-              "must have at least one entry when identity is UserAssigned");
+          "must have at least one entry when identity is UserAssigned");
     }
     boolean role = spec.has("systemAssignedIdentityRole") || spec.has("roleAssignmentName");
     if (role && !kind.equals("SystemAssigned")) {

@@ -25,7 +25,7 @@ final class AzureMachineTemplateRules implements Rules {
       if (spec.has(field)) {
         problems.forbidden(
             SPEC + "." + field,
-                "cannot be set in a template: the value is specific to one machine");
+            "cannot be set in a template: the value is specific to one machine");
       }
     }
     if (!Trees.text(spec, "systemAssignedIdentityRole.name").isEmpty()) {

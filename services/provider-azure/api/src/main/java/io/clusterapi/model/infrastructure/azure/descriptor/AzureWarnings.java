@@ -50,8 +50,8 @@ final class AzureWarnings {
   private static void diagnostics(JsonNode boot, String path, Problems problems) {
     boolean own = Trees.text(boot, "storageAccountType").equals("UserManaged");
     if (own && !boot.has("userManaged")) {
-      problems.warn(path +
-          " specifies no storage account, so Azure uses a managed one: set userManaged");
+      problems.warn(
+          path + " specifies no storage account, so Azure uses a managed one: set userManaged");
     } else if (!own && boot.has("userManaged")) {
       problems.warn(path + ".userManaged has no effect: set storageAccountType to UserManaged");
     }

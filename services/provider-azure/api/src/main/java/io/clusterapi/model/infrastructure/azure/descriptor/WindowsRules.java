@@ -65,7 +65,7 @@ public final class WindowsRules {
           holder
               + spec
               + ".sshPublicKey has no effect on Windows: add the key to the users field of the"
-                + " KubeadmConfig");
+              + " KubeadmConfig");
     }
     String outer = Trees.text(object, ANNOTATIONS + SERVER);
     if (usesDefaultImage(host)

@@ -51,7 +51,7 @@ final class ControlPlaneRules extends DeprecatedRules {
           .warn(
               spec.pathOf(channel)
                   + ": AKS upgrades the cluster automatically, ignoring any MaintenanceWindow or"
-                    + " RolloutPolicy");
+                  + " RolloutPolicy");
     }
     checkPlugins(spec);
     spec.match(
@@ -148,7 +148,9 @@ final class ControlPlaneRules extends DeprecatedRules {
         !key.matches("(?s)(ssh|ecdsa)-\\S+ .+"),
         "sshPublicKey",
         "must be an SSH public key (ssh-rsa ...) in base64");
-    spec.match("aadProfile.managed", "true",
+    spec.match(
+        "aadProfile.managed",
+        "true",
         "must be true: AKS has retired the legacy Entra ID integration");
     spec.refuseIf(!spec.has("aadProfile"), "disableLocalAccounts", "needs aadProfile");
     String identity = "identity.userAssignedIdentityResourceID";

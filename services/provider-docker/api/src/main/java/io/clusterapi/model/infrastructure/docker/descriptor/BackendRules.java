@@ -23,8 +23,9 @@ final class BackendRules {
     String image = Trees.text(object, path);
     if (!image.isEmpty() && (!IMAGE.matcher(image).matches() || image.contains(".."))) {
       problems.invalid(
-          path, image,
-              "must be a valid image reference or a part of one, such as kindest/node:v1.34.3");
+          path,
+          image,
+          "must be a valid image reference or a part of one, such as kindest/node:v1.34.3");
     }
   }
 }

@@ -48,8 +48,8 @@ final class VSphereFieldRules {
     if (Trees.text(object, "spec.os").equals("Windows")
         && Trees.text(object, "spec.naming.template").isEmpty()
         && name.length() > WINDOWS_NAME) {
-      problems.invalid("metadata.name", name,
-          "must be no more than 15 characters when os is Windows");
+      problems.invalid(
+          "metadata.name", name, "must be no more than 15 characters when os is Windows");
     }
   }
 

@@ -60,8 +60,8 @@ final class VSphereMachineRules implements Rules {
       ObjectNode old, ObjectNode object, List<String> mutable, Problems problems) {
     for (String path : ChangedPaths.between(old.path("spec"), object.path("spec"), "spec")) {
       if (!ChangedPaths.isIn(mutable, path)) {
-        problems.forbidden(path,
-            "cannot be modified; replace the Machine to change its virtual machine");
+        problems.forbidden(
+            path, "cannot be modified; replace the Machine to change its virtual machine");
       }
     }
   }

@@ -19,7 +19,7 @@ final class VSphereMachineTemplateRules implements Rules {
     if (spec.has("providerID")) {
       problems.forbidden(
           SPEC + ".providerID",
-              "cannot be set in a template: the value is specific to one machine");
+          "cannot be set in a template: the value is specific to one machine");
     }
     JsonNode devices = spec.path("network").path("devices");
     for (int i = 0; i < devices.size(); i++) {
