@@ -53,7 +53,7 @@ spec:
                   minLength: 1
                   type: string
                 expirationSeconds:
-                  description: "Life of the certificate, from the grant's creation. Default 3600."
+                  description: "Lifetime of the certificate in seconds, from the grant's creation. Default 3600."
                   format: int32
                   maximum: 43200.0
                   minimum: 60.0
@@ -62,13 +62,13 @@ spec:
                   description: "The user's public key as PEM: RSA of 2048 bits or more, P-256 or P-384."
                   type: string
                 role:
-                  description: "view, edit, admin, or a role of your own. The Cluster sees the group capi:role:ROLE."
+                  description: "view, edit, admin, or a custom role. In the workload cluster, the user is in the group capi:role:ROLE."
                   maxLength: 40
                   minLength: 1
                   pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
                   type: string
                 user:
-                  description: "The creator's name, which the gateway fills in. The Cluster sees it as capi:NAME."
+                  description: "User name of the creator, set by the gateway. In the workload cluster, the user is capi:NAME."
                   maxLength: 256
                   minLength: 1
                   type: string
@@ -81,7 +81,7 @@ spec:
             status:
               properties:
                 authorities:
-                  description: "The authorities that vouch for the API server, as PEM."
+                  description: "CA certificates that verify the API server, as PEM."
                   type: string
                 certificate:
                   description: "The client certificate, as PEM."
@@ -128,7 +128,7 @@ spec:
                     - type
                   x-kubernetes-list-type: map
                 expiresAt:
-                  description: When the certificate ends.
+                  description: When the certificate expires.
                   format: date-time
                   type: string
                 observedGeneration:
@@ -142,7 +142,7 @@ spec:
                   description: URL of the Cluster's API server.
                   type: string
                 serverName:
-                  description: "The name in the API server's certificate, if the URL has another."
+                  description: "Server name in the API server's certificate, if it differs from the host in the URL."
                   type: string
               type: object
             apiVersion:

@@ -29,7 +29,7 @@ spec:
             spec:
               properties:
                 allowedNamespaces:
-                  description: "Namespaces whose clusters may use the identity; absent for none, empty for all."
+                  description: "Namespaces whose clusters may use this identity. If omitted, no namespace may use it; if empty, all namespaces may."
                   nullable: true
                   properties:
                     list:
@@ -82,13 +82,13 @@ spec:
                     type: string
                   type: array
                 roleARN:
-                  description: Role to assume.
+                  description: ARN of the IAM role to assume.
                   type: string
                 sessionName:
-                  description: Name of the session.
+                  description: Name of the role session.
                   type: string
                 sourceIdentityRef:
-                  description: Identity that assumes the role; the provider's own when absent.
+                  description: "Identity that assumes the role. Default: the provider's own identity."
                   properties:
                     kind:
                       description: Kind of the identity.

@@ -46,13 +46,13 @@ spec:
                 additionalTags:
                   additionalProperties:
                     type: string
-                  description: Further tags for every AWS resource that the provider creates.
+                  description: Additional tags for every AWS resource that the provider creates.
                   type: object
                 bastion:
-                  description: Host for SSH access into the network.
+                  description: Bastion host for SSH access to the VPC.
                   properties:
                     allowedCIDRBlocks:
-                      description: Address ranges that may use SSH. Default all.
+                      description: "CIDR blocks from which SSH is allowed. Default: all addresses."
                       items:
                         type: string
                       type: array
@@ -85,14 +85,14 @@ spec:
                   description: Load balancer of the API server.
                   properties:
                     additionalListeners:
-                      description: Further ports; not for classic load balancers.
+                      description: Additional listeners. Not supported for classic load balancers.
                       items:
                         properties:
                           healthCheck:
                             description: Health check of the targets.
                             properties:
                               intervalSeconds:
-                                description: Seconds between two checks.
+                                description: Seconds between health checks.
                                 format: int64
                                 maximum: 300.0
                                 minimum: 5.0
@@ -117,7 +117,7 @@ spec:
                                 minimum: 2.0
                                 type: integer
                               timeoutSeconds:
-                                description: Seconds until a check without answer fails.
+                                description: "Timeout of a health check, in seconds."
                                 format: int64
                                 maximum: 120.0
                                 minimum: 2.0
@@ -155,7 +155,7 @@ spec:
                         - port
                       x-kubernetes-list-type: map
                     additionalSecurityGroups:
-                      description: IDs of further security groups.
+                      description: IDs of additional security groups.
                       items:
                         type: string
                       type: array
@@ -166,7 +166,7 @@ spec:
                       description: Whether control plane nodes reach the endpoint through the load balancer instead of locally.
                       type: boolean
                     dnsResolutionCheck:
-                      description: Whether its DNS name must resolve before the cluster is ready.
+                      description: Whether the load balancer's DNS name must resolve before the cluster is ready.
                       enum:
                         - None
                         - Enabled
@@ -175,7 +175,7 @@ spec:
                       description: Health check of the targets.
                       properties:
                         intervalSeconds:
-                          description: Seconds between two checks.
+                          description: Seconds between health checks.
                           format: int64
                           maximum: 300.0
                           minimum: 5.0
@@ -187,7 +187,7 @@ spec:
                           minimum: 2.0
                           type: integer
                         timeoutSeconds:
-                          description: Seconds until a check without answer fails.
+                          description: "Timeout of a health check, in seconds."
                           format: int64
                           maximum: 120.0
                           minimum: 2.0
@@ -222,7 +222,7 @@ spec:
                             description: Purpose of the rule.
                             type: string
                           fromPort:
-                            description: First port.
+                            description: First port of the range.
                             format: int64
                             type: integer
                           ipv6CidrBlocks:
@@ -245,12 +245,12 @@ spec:
                               - "50"
                             type: string
                           sourceSecurityGroupIds:
-                            description: Security groups that the rule allows; excludes ranges.
+                            description: Security groups that the rule allows. Cannot be set with CIDR blocks.
                             items:
                               type: string
                             type: array
                           sourceSecurityGroupRoles:
-                            description: Roles of security groups that the rule allows; excludes ranges.
+                            description: Roles of security groups that the rule allows. Cannot be set with CIDR blocks.
                             items:
                               enum:
                                 - bastion
@@ -262,7 +262,7 @@ spec:
                               type: string
                             type: array
                           toPort:
-                            description: Last port.
+                            description: Last port of the range.
                             format: int64
                             type: integer
                         required:
@@ -292,7 +292,7 @@ spec:
                       type: boolean
                     scheme:
                       default: internet-facing
-                      description: Whether it is reachable from the internet. Immutable.
+                      description: Whether the load balancer is internet-facing or internal. Immutable.
                       enum:
                         - internet-facing
                         - internal
@@ -310,7 +310,7 @@ spec:
                       type: string
                   type: object
                 identityRef:
-                  description: Identity with which AWS is called. Default AWSClusterControllerIdentity default.
+                  description: "Identity used to call AWS. Default: the AWSClusterControllerIdentity named default."
                   properties:
                     kind:
                       description: Kind of the identity.
@@ -340,7 +340,7 @@ spec:
                   description: "VPC, subnets and security groups."
                   properties:
                     additionalControlPlaneIngressRules:
-                      description: Further rules of the control plane's security group.
+                      description: Additional ingress rules for the control plane's security group.
                       items:
                         properties:
                           cidrBlocks:
@@ -352,7 +352,7 @@ spec:
                             description: Purpose of the rule.
                             type: string
                           fromPort:
-                            description: First port.
+                            description: First port of the range.
                             format: int64
                             type: integer
                           ipv6CidrBlocks:
@@ -375,12 +375,12 @@ spec:
                               - "50"
                             type: string
                           sourceSecurityGroupIds:
-                            description: Security groups that the rule allows; excludes ranges.
+                            description: Security groups that the rule allows. Cannot be set with CIDR blocks.
                             items:
                               type: string
                             type: array
                           sourceSecurityGroupRoles:
-                            description: Roles of security groups that the rule allows; excludes ranges.
+                            description: Roles of security groups that the rule allows. Cannot be set with CIDR blocks.
                             items:
                               enum:
                                 - bastion
@@ -392,7 +392,7 @@ spec:
                               type: string
                             type: array
                           toPort:
-                            description: Last port.
+                            description: Last port of the range.
                             format: int64
                             type: integer
                         required:
@@ -403,7 +403,7 @@ spec:
                         type: object
                       type: array
                     additionalNodeIngressRules:
-                      description: Further rules of the nodes' security group.
+                      description: Additional ingress rules for the nodes' security group.
                       items:
                         properties:
                           cidrBlocks:
@@ -415,7 +415,7 @@ spec:
                             description: Purpose of the rule.
                             type: string
                           fromPort:
-                            description: First port.
+                            description: First port of the range.
                             format: int64
                             type: integer
                           ipv6CidrBlocks:
@@ -438,12 +438,12 @@ spec:
                               - "50"
                             type: string
                           sourceSecurityGroupIds:
-                            description: Security groups that the rule allows; excludes ranges.
+                            description: Security groups that the rule allows. Cannot be set with CIDR blocks.
                             items:
                               type: string
                             type: array
                           sourceSecurityGroupRoles:
-                            description: Roles of security groups that the rule allows; excludes ranges.
+                            description: Roles of security groups that the rule allows. Cannot be set with CIDR blocks.
                             items:
                               enum:
                                 - bastion
@@ -455,7 +455,7 @@ spec:
                               type: string
                             type: array
                           toPort:
-                            description: Last port.
+                            description: Last port of the range.
                             format: int64
                             type: integer
                         required:
@@ -466,24 +466,24 @@ spec:
                         type: object
                       type: array
                     cni:
-                      description: Rules that the network plug-in needs.
+                      description: Security group rules that the CNI plugin needs.
                       properties:
                         cniIngressRules:
-                          description: Rules between the nodes; those of Calico when absent.
+                          description: "Ingress rules for traffic between nodes. Default: the rules for Calico."
                           items:
                             properties:
                               description:
                                 description: Purpose of the rule.
                                 type: string
                               fromPort:
-                                description: First port.
+                                description: First port of the range.
                                 format: int64
                                 type: integer
                               protocol:
                                 description: Protocol.
                                 type: string
                               toPort:
-                                description: Last port.
+                                description: Last port of the range.
                                 format: int64
                                 type: integer
                             required:
@@ -495,7 +495,7 @@ spec:
                           type: array
                       type: object
                     nodePortIngressRuleCidrBlocks:
-                      description: Address ranges that may use NodePorts.
+                      description: CIDR blocks that may access NodePorts.
                       items:
                         type: string
                       type: array
@@ -536,7 +536,7 @@ spec:
                             description: ID of the subnet in AWS.
                             type: string
                           routeTableId:
-                            description: ID of its route table.
+                            description: ID of the subnet's route table.
                             type: string
                           tags:
                             additionalProperties:
@@ -544,7 +544,7 @@ spec:
                             description: Tags by key.
                             type: object
                           zoneType:
-                            description: Type of its zone.
+                            description: Type of the subnet's zone.
                             enum:
                               - availability-zone
                               - local-zone
@@ -562,7 +562,7 @@ spec:
                       properties:
                         availabilityZoneSelection:
                           default: Ordered
-                          description: How zones are chosen if the region has more.
+                          description: How zones are chosen if the region has more than availabilityZoneUsageLimit.
                           enum:
                             - Ordered
                             - Random
@@ -609,7 +609,7 @@ spec:
                           description: ID of the internet gateway.
                           type: string
                         ipamPool:
-                          description: Pool that provides the range; excludes cidrBlock.
+                          description: IPAM pool that provides the CIDR block. Cannot be set with cidrBlock.
                           properties:
                             id:
                               description: ID of the pool.
@@ -632,7 +632,7 @@ spec:
                               description: ID of the egress-only internet gateway.
                               type: string
                             ipamPool:
-                              description: Pool that provides the range.
+                              description: IPAM pool that provides the CIDR block.
                               properties:
                                 id:
                                   description: ID of the pool.
@@ -646,7 +646,7 @@ spec:
                                   type: integer
                               type: object
                             poolId:
-                              description: Pool with your own addresses.
+                              description: ID of your own IPv6 address pool (BYOIP).
                               type: string
                           type: object
                         privateDnsHostnameTypeOnLaunch:
@@ -656,7 +656,7 @@ spec:
                             - resource-name
                           type: string
                         secondaryCidrBlocks:
-                          description: Further ranges of the VPC.
+                          description: Secondary CIDR blocks of the VPC.
                           items:
                             properties:
                               ipv4CidrBlock:
@@ -669,7 +669,7 @@ spec:
                           type: array
                         subnetSchema:
                           default: PreferPrivate
-                          description: Which subnets get the larger ranges.
+                          description: Whether private or public subnets get the larger CIDR blocks.
                           enum:
                             - PreferPrivate
                             - PreferPublic
@@ -688,7 +688,7 @@ spec:
                   description: AWS region. Immutable.
                   type: string
                 s3Bucket:
-                  description: Bucket for bootstrap data of the format ignition.
+                  description: S3 bucket for bootstrap data in Ignition format.
                   properties:
                     bestEffortDeleteObjects:
                       description: Whether a failed deletion of an object is ignored.
@@ -718,14 +718,14 @@ spec:
                   description: "A second load balancer of the API server, such as an internal one."
                   properties:
                     additionalListeners:
-                      description: Further ports; not for classic load balancers.
+                      description: Additional listeners. Not supported for classic load balancers.
                       items:
                         properties:
                           healthCheck:
                             description: Health check of the targets.
                             properties:
                               intervalSeconds:
-                                description: Seconds between two checks.
+                                description: Seconds between health checks.
                                 format: int64
                                 maximum: 300.0
                                 minimum: 5.0
@@ -750,7 +750,7 @@ spec:
                                 minimum: 2.0
                                 type: integer
                               timeoutSeconds:
-                                description: Seconds until a check without answer fails.
+                                description: "Timeout of a health check, in seconds."
                                 format: int64
                                 maximum: 120.0
                                 minimum: 2.0
@@ -788,7 +788,7 @@ spec:
                         - port
                       x-kubernetes-list-type: map
                     additionalSecurityGroups:
-                      description: IDs of further security groups.
+                      description: IDs of additional security groups.
                       items:
                         type: string
                       type: array
@@ -799,7 +799,7 @@ spec:
                       description: Whether control plane nodes reach the endpoint through the load balancer instead of locally.
                       type: boolean
                     dnsResolutionCheck:
-                      description: Whether its DNS name must resolve before the cluster is ready.
+                      description: Whether the load balancer's DNS name must resolve before the cluster is ready.
                       enum:
                         - None
                         - Enabled
@@ -808,7 +808,7 @@ spec:
                       description: Health check of the targets.
                       properties:
                         intervalSeconds:
-                          description: Seconds between two checks.
+                          description: Seconds between health checks.
                           format: int64
                           maximum: 300.0
                           minimum: 5.0
@@ -820,7 +820,7 @@ spec:
                           minimum: 2.0
                           type: integer
                         timeoutSeconds:
-                          description: Seconds until a check without answer fails.
+                          description: "Timeout of a health check, in seconds."
                           format: int64
                           maximum: 120.0
                           minimum: 2.0
@@ -855,7 +855,7 @@ spec:
                             description: Purpose of the rule.
                             type: string
                           fromPort:
-                            description: First port.
+                            description: First port of the range.
                             format: int64
                             type: integer
                           ipv6CidrBlocks:
@@ -878,12 +878,12 @@ spec:
                               - "50"
                             type: string
                           sourceSecurityGroupIds:
-                            description: Security groups that the rule allows; excludes ranges.
+                            description: Security groups that the rule allows. Cannot be set with CIDR blocks.
                             items:
                               type: string
                             type: array
                           sourceSecurityGroupRoles:
-                            description: Roles of security groups that the rule allows; excludes ranges.
+                            description: Roles of security groups that the rule allows. Cannot be set with CIDR blocks.
                             items:
                               enum:
                                 - bastion
@@ -895,7 +895,7 @@ spec:
                               type: string
                             type: array
                           toPort:
-                            description: Last port.
+                            description: Last port of the range.
                             format: int64
                             type: integer
                         required:
@@ -925,7 +925,7 @@ spec:
                       type: boolean
                     scheme:
                       default: internet-facing
-                      description: Whether it is reachable from the internet. Immutable.
+                      description: Whether the load balancer is internet-facing or internal. Immutable.
                       enum:
                         - internet-facing
                         - internal
@@ -949,10 +949,10 @@ spec:
             status:
               properties:
                 bastion:
-                  description: The bastion.
+                  description: The bastion instance.
                   properties:
                     addresses:
-                      description: Its addresses.
+                      description: Addresses of the instance.
                       items:
                         properties:
                           address:
@@ -996,7 +996,7 @@ spec:
                       minProperties: 1
                       properties:
                         confidentialCompute:
-                          description: Whether memory is encrypted against the host.
+                          description: Whether the instance's memory is encrypted (confidential computing).
                           enum:
                             - Disabled
                             - AMDEncryptedVirtualizationNestedPaging
@@ -1018,7 +1018,7 @@ spec:
                           type: object
                       type: object
                     ebsOptimized:
-                      description: Whether it is optimized for EBS.
+                      description: Whether the instance is EBS-optimized.
                       type: boolean
                     enaSupport:
                       description: Whether the instance has enhanced networking.
@@ -1033,7 +1033,7 @@ spec:
                       description: Dedicated host to launch on.
                       type: string
                     iamProfile:
-                      description: Its instance profile.
+                      description: IAM instance profile of the instance.
                       type: string
                     id:
                       description: ID of the instance.
@@ -1046,21 +1046,21 @@ spec:
                       properties:
                         httpEndpoint:
                           default: enabled
-                          description: Whether the service is enabled.
+                          description: Whether the instance metadata service is enabled.
                           enum:
                             - enabled
                             - disabled
                           type: string
                         httpProtocolIpv6:
                           default: disabled
-                          description: Whether the service answers over IPv6.
+                          description: Whether the metadata service is reachable over IPv6.
                           enum:
                             - enabled
                             - disabled
                           type: string
                         httpPutResponseHopLimit:
                           default: 1
-                          description: "How many network hops an answer may take, 1 to 64."
+                          description: "Hop limit for responses of the metadata service, 1 to 64."
                           format: int64
                           maximum: 64.0
                           minimum: 1.0
@@ -1074,7 +1074,7 @@ spec:
                           type: string
                         instanceMetadataTags:
                           default: disabled
-                          description: Whether the service shows the instance's tags.
+                          description: Whether the metadata service exposes the instance's tags.
                           enum:
                             - enabled
                             - disabled
@@ -1102,14 +1102,14 @@ spec:
                         type: string
                       type: array
                     nonRootVolumes:
-                      description: Further disks.
+                      description: Additional volumes.
                       items:
                         properties:
                           deviceName:
                             description: "Device name, such as /dev/sdb; required for disks other than the root."
                             type: string
                           encrypted:
-                            description: Whether it is encrypted.
+                            description: Whether the volume is encrypted.
                             type: boolean
                           encryptionKey:
                             description: KMS key; the account's default when absent.
@@ -1163,7 +1163,7 @@ spec:
                       description: Private IPv4 address.
                       type: string
                     publicIPOnLaunch:
-                      description: Whether it gets a public address on launch.
+                      description: Whether the instance gets a public address on launch.
                       type: boolean
                     publicIp:
                       description: Public IPv4 address.
@@ -1175,7 +1175,7 @@ spec:
                           description: "Device name, such as /dev/sdb; required for disks other than the root."
                           type: string
                         encrypted:
-                          description: Whether it is encrypted.
+                          description: Whether the volume is encrypted.
                           type: boolean
                         encryptionKey:
                           description: KMS key; the account's default when absent.
@@ -1200,7 +1200,7 @@ spec:
                         - size
                       type: object
                     securityGroupIds:
-                      description: Its security groups.
+                      description: Security groups of the instance.
                       items:
                         type: string
                       type: array
@@ -1215,7 +1215,7 @@ spec:
                       description: Name of the EC2 key pair; empty for none.
                       type: string
                     subnetId:
-                      description: Subnet it is in.
+                      description: Subnet of the instance.
                       type: string
                     tags:
                       additionalProperties:
@@ -1229,10 +1229,10 @@ spec:
                       description: EC2 instance type.
                       type: string
                     userData:
-                      description: "Its user data, in base64."
+                      description: "User data of the instance, in base64."
                       type: string
                     volumeIDs:
-                      description: Its disks.
+                      description: Volumes of the instance.
                       items:
                         type: string
                       type: array
@@ -1281,10 +1281,10 @@ spec:
                       attributes:
                         additionalProperties:
                           type: string
-                        description: Further attributes.
+                        description: Additional attributes.
                         type: object
                       controlPlane:
-                        description: Whether control plane Machines may run there.
+                        description: Whether control plane Machines may run in this zone.
                         type: boolean
                     type: object
                   description: "Availability zones for Machines, by name."
@@ -1361,7 +1361,7 @@ spec:
                                     description: Health check of the targets.
                                     properties:
                                       intervalSeconds:
-                                        description: Seconds between two checks.
+                                        description: Seconds between health checks.
                                         format: int64
                                         type: integer
                                       path:
@@ -1378,7 +1378,7 @@ spec:
                                         format: int64
                                         type: integer
                                       timeoutSeconds:
-                                        description: Seconds until a check without answer fails.
+                                        description: "Timeout of a health check, in seconds."
                                         format: int64
                                         type: integer
                                       unhealthyThresholdCount:
@@ -1409,14 +1409,14 @@ spec:
                               format: int64
                               type: integer
                             interval:
-                              description: Nanoseconds between two checks.
+                              description: Nanoseconds between health checks.
                               format: int64
                               type: integer
                             target:
                               description: "Target of the check, protocol:port[/path]."
                               type: string
                             timeout:
-                              description: Nanoseconds until a check without answer fails.
+                              description: "Timeout of a health check, in nanoseconds."
                               format: int64
                               type: integer
                             unhealthyThreshold:
@@ -1439,7 +1439,7 @@ spec:
                                 format: int64
                                 type: integer
                               instanceProtocol:
-                                description: Protocol towards the instance.
+                                description: Protocol used to connect to the instance.
                                 type: string
                               port:
                                 description: Port.
@@ -1474,10 +1474,10 @@ spec:
                           description: Name.
                           type: string
                         scheme:
-                          description: Whether it is reachable from the internet.
+                          description: Whether the load balancer is internet-facing or internal.
                           type: string
                         securityGroupIds:
-                          description: Its security groups.
+                          description: Security groups of the load balancer.
                           items:
                             type: string
                           type: array
@@ -1566,7 +1566,7 @@ spec:
                                     description: Health check of the targets.
                                     properties:
                                       intervalSeconds:
-                                        description: Seconds between two checks.
+                                        description: Seconds between health checks.
                                         format: int64
                                         type: integer
                                       path:
@@ -1583,7 +1583,7 @@ spec:
                                         format: int64
                                         type: integer
                                       timeoutSeconds:
-                                        description: Seconds until a check without answer fails.
+                                        description: "Timeout of a health check, in seconds."
                                         format: int64
                                         type: integer
                                       unhealthyThresholdCount:
@@ -1614,14 +1614,14 @@ spec:
                               format: int64
                               type: integer
                             interval:
-                              description: Nanoseconds between two checks.
+                              description: Nanoseconds between health checks.
                               format: int64
                               type: integer
                             target:
                               description: "Target of the check, protocol:port[/path]."
                               type: string
                             timeout:
-                              description: Nanoseconds until a check without answer fails.
+                              description: "Timeout of a health check, in nanoseconds."
                               format: int64
                               type: integer
                             unhealthyThreshold:
@@ -1644,7 +1644,7 @@ spec:
                                 format: int64
                                 type: integer
                               instanceProtocol:
-                                description: Protocol towards the instance.
+                                description: Protocol used to connect to the instance.
                                 type: string
                               port:
                                 description: Port.
@@ -1679,10 +1679,10 @@ spec:
                           description: Name.
                           type: string
                         scheme:
-                          description: Whether it is reachable from the internet.
+                          description: Whether the load balancer is internet-facing or internal.
                           type: string
                         securityGroupIds:
-                          description: Its security groups.
+                          description: Security groups of the load balancer.
                           items:
                             type: string
                           type: array
@@ -1704,7 +1704,7 @@ spec:
                             description: ID of the security group.
                             type: string
                           ingressRule:
-                            description: Its rules.
+                            description: Ingress rules of the security group.
                             items:
                               properties:
                                 cidrBlocks:
@@ -1716,7 +1716,7 @@ spec:
                                   description: Purpose of the rule.
                                   type: string
                                 fromPort:
-                                  description: First port.
+                                  description: First port of the range.
                                   format: int64
                                   type: integer
                                 ipv6CidrBlocks:
@@ -1739,12 +1739,12 @@ spec:
                                     - "50"
                                   type: string
                                 sourceSecurityGroupIds:
-                                  description: Security groups that the rule allows; excludes ranges.
+                                  description: Security groups that the rule allows. Cannot be set with CIDR blocks.
                                   items:
                                     type: string
                                   type: array
                                 sourceSecurityGroupRoles:
-                                  description: Roles of security groups that the rule allows; excludes ranges.
+                                  description: Roles of security groups that the rule allows. Cannot be set with CIDR blocks.
                                   items:
                                     enum:
                                       - bastion
@@ -1756,7 +1756,7 @@ spec:
                                     type: string
                                   type: array
                                 toPort:
-                                  description: Last port.
+                                  description: Last port of the range.
                                   format: int64
                                   type: integer
                               required:

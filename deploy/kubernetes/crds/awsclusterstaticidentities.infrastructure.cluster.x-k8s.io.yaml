@@ -29,7 +29,7 @@ spec:
             spec:
               properties:
                 allowedNamespaces:
-                  description: "Namespaces whose clusters may use the identity; absent for none, empty for all."
+                  description: "Namespaces whose clusters may use this identity. If omitted, no namespace may use it; if empty, all namespaces may."
                   nullable: true
                   properties:
                     list:

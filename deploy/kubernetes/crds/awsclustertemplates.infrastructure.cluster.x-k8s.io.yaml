@@ -28,10 +28,10 @@ spec:
             spec:
               properties:
                 template:
-                  description: The objects made from this template.
+                  description: Template for the objects to create.
                   properties:
                     metadata:
-                      description: Labels and annotations of the objects made from this template.
+                      description: Labels and annotations of the objects created from this template.
                       properties:
                         annotations:
                           additionalProperties:
@@ -50,13 +50,13 @@ spec:
                         additionalTags:
                           additionalProperties:
                             type: string
-                          description: Further tags for every AWS resource that the provider creates.
+                          description: Additional tags for every AWS resource that the provider creates.
                           type: object
                         bastion:
-                          description: Host for SSH access into the network.
+                          description: Bastion host for SSH access to the VPC.
                           properties:
                             allowedCIDRBlocks:
-                              description: Address ranges that may use SSH. Default all.
+                              description: "CIDR blocks from which SSH is allowed. Default: all addresses."
                               items:
                                 type: string
                               type: array
@@ -89,14 +89,14 @@ spec:
                           description: Load balancer of the API server.
                           properties:
                             additionalListeners:
-                              description: Further ports; not for classic load balancers.
+                              description: Additional listeners. Not supported for classic load balancers.
                               items:
                                 properties:
                                   healthCheck:
                                     description: Health check of the targets.
                                     properties:
                                       intervalSeconds:
-                                        description: Seconds between two checks.
+                                        description: Seconds between health checks.
                                         format: int64
                                         maximum: 300.0
                                         minimum: 5.0
@@ -121,7 +121,7 @@ spec:
                                         minimum: 2.0
                                         type: integer
                                       timeoutSeconds:
-                                        description: Seconds until a check without answer fails.
+                                        description: "Timeout of a health check, in seconds."
                                         format: int64
                                         maximum: 120.0
                                         minimum: 2.0
@@ -159,7 +159,7 @@ spec:
                                 - port
                               x-kubernetes-list-type: map
                             additionalSecurityGroups:
-                              description: IDs of further security groups.
+                              description: IDs of additional security groups.
                               items:
                                 type: string
                               type: array
@@ -170,7 +170,7 @@ spec:
                               description: Whether control plane nodes reach the endpoint through the load balancer instead of locally.
                               type: boolean
                             dnsResolutionCheck:
-                              description: Whether its DNS name must resolve before the cluster is ready.
+                              description: Whether the load balancer's DNS name must resolve before the cluster is ready.
                               enum:
                                 - None
                                 - Enabled
@@ -179,7 +179,7 @@ spec:
                               description: Health check of the targets.
                               properties:
                                 intervalSeconds:
-                                  description: Seconds between two checks.
+                                  description: Seconds between health checks.
                                   format: int64
                                   maximum: 300.0
                                   minimum: 5.0
@@ -191,7 +191,7 @@ spec:
                                   minimum: 2.0
                                   type: integer
                                 timeoutSeconds:
-                                  description: Seconds until a check without answer fails.
+                                  description: "Timeout of a health check, in seconds."
                                   format: int64
                                   maximum: 120.0
                                   minimum: 2.0
@@ -226,7 +226,7 @@ spec:
                                     description: Purpose of the rule.
                                     type: string
                                   fromPort:
-                                    description: First port.
+                                    description: First port of the range.
                                     format: int64
                                     type: integer
                                   ipv6CidrBlocks:
@@ -249,12 +249,12 @@ spec:
                                       - "50"
                                     type: string
                                   sourceSecurityGroupIds:
-                                    description: Security groups that the rule allows; excludes ranges.
+                                    description: Security groups that the rule allows. Cannot be set with CIDR blocks.
                                     items:
                                       type: string
                                     type: array
                                   sourceSecurityGroupRoles:
-                                    description: Roles of security groups that the rule allows; excludes ranges.
+                                    description: Roles of security groups that the rule allows. Cannot be set with CIDR blocks.
                                     items:
                                       enum:
                                         - bastion
@@ -266,7 +266,7 @@ spec:
                                       type: string
                                     type: array
                                   toPort:
-                                    description: Last port.
+                                    description: Last port of the range.
                                     format: int64
                                     type: integer
                                 required:
@@ -296,7 +296,7 @@ spec:
                               type: boolean
                             scheme:
                               default: internet-facing
-                              description: Whether it is reachable from the internet. Immutable.
+                              description: Whether the load balancer is internet-facing or internal. Immutable.
                               enum:
                                 - internet-facing
                                 - internal
@@ -314,7 +314,7 @@ spec:
                               type: string
                           type: object
                         identityRef:
-                          description: Identity with which AWS is called. Default AWSClusterControllerIdentity default.
+                          description: "Identity used to call AWS. Default: the AWSClusterControllerIdentity named default."
                           properties:
                             kind:
                               description: Kind of the identity.
@@ -344,7 +344,7 @@ spec:
                           description: "VPC, subnets and security groups."
                           properties:
                             additionalControlPlaneIngressRules:
-                              description: Further rules of the control plane's security group.
+                              description: Additional ingress rules for the control plane's security group.
                               items:
                                 properties:
                                   cidrBlocks:
@@ -356,7 +356,7 @@ spec:
                                     description: Purpose of the rule.
                                     type: string
                                   fromPort:
-                                    description: First port.
+                                    description: First port of the range.
                                     format: int64
                                     type: integer
                                   ipv6CidrBlocks:
@@ -379,12 +379,12 @@ spec:
                                       - "50"
                                     type: string
                                   sourceSecurityGroupIds:
-                                    description: Security groups that the rule allows; excludes ranges.
+                                    description: Security groups that the rule allows. Cannot be set with CIDR blocks.
                                     items:
                                       type: string
                                     type: array
                                   sourceSecurityGroupRoles:
-                                    description: Roles of security groups that the rule allows; excludes ranges.
+                                    description: Roles of security groups that the rule allows. Cannot be set with CIDR blocks.
                                     items:
                                       enum:
                                         - bastion
@@ -396,7 +396,7 @@ spec:
                                       type: string
                                     type: array
                                   toPort:
-                                    description: Last port.
+                                    description: Last port of the range.
                                     format: int64
                                     type: integer
                                 required:
@@ -407,7 +407,7 @@ spec:
                                 type: object
                               type: array
                             additionalNodeIngressRules:
-                              description: Further rules of the nodes' security group.
+                              description: Additional ingress rules for the nodes' security group.
                               items:
                                 properties:
                                   cidrBlocks:
@@ -419,7 +419,7 @@ spec:
                                     description: Purpose of the rule.
                                     type: string
                                   fromPort:
-                                    description: First port.
+                                    description: First port of the range.
                                     format: int64
                                     type: integer
                                   ipv6CidrBlocks:
@@ -442,12 +442,12 @@ spec:
                                       - "50"
                                     type: string
                                   sourceSecurityGroupIds:
-                                    description: Security groups that the rule allows; excludes ranges.
+                                    description: Security groups that the rule allows. Cannot be set with CIDR blocks.
                                     items:
                                       type: string
                                     type: array
                                   sourceSecurityGroupRoles:
-                                    description: Roles of security groups that the rule allows; excludes ranges.
+                                    description: Roles of security groups that the rule allows. Cannot be set with CIDR blocks.
                                     items:
                                       enum:
                                         - bastion
@@ -459,7 +459,7 @@ spec:
                                       type: string
                                     type: array
                                   toPort:
-                                    description: Last port.
+                                    description: Last port of the range.
                                     format: int64
                                     type: integer
                                 required:
@@ -470,24 +470,24 @@ spec:
                                 type: object
                               type: array
                             cni:
-                              description: Rules that the network plug-in needs.
+                              description: Security group rules that the CNI plugin needs.
                               properties:
                                 cniIngressRules:
-                                  description: Rules between the nodes; those of Calico when absent.
+                                  description: "Ingress rules for traffic between nodes. Default: the rules for Calico."
                                   items:
                                     properties:
                                       description:
                                         description: Purpose of the rule.
                                         type: string
                                       fromPort:
-                                        description: First port.
+                                        description: First port of the range.
                                         format: int64
                                         type: integer
                                       protocol:
                                         description: Protocol.
                                         type: string
                                       toPort:
-                                        description: Last port.
+                                        description: Last port of the range.
                                         format: int64
                                         type: integer
                                     required:
@@ -499,7 +499,7 @@ spec:
                                   type: array
                               type: object
                             nodePortIngressRuleCidrBlocks:
-                              description: Address ranges that may use NodePorts.
+                              description: CIDR blocks that may access NodePorts.
                               items:
                                 type: string
                               type: array
@@ -540,7 +540,7 @@ spec:
                                     description: ID of the subnet in AWS.
                                     type: string
                                   routeTableId:
-                                    description: ID of its route table.
+                                    description: ID of the subnet's route table.
                                     type: string
                                   tags:
                                     additionalProperties:
@@ -548,7 +548,7 @@ spec:
                                     description: Tags by key.
                                     type: object
                                   zoneType:
-                                    description: Type of its zone.
+                                    description: Type of the subnet's zone.
                                     enum:
                                       - availability-zone
                                       - local-zone
@@ -566,7 +566,7 @@ spec:
                               properties:
                                 availabilityZoneSelection:
                                   default: Ordered
-                                  description: How zones are chosen if the region has more.
+                                  description: How zones are chosen if the region has more than availabilityZoneUsageLimit.
                                   enum:
                                     - Ordered
                                     - Random
@@ -613,7 +613,7 @@ spec:
                                   description: ID of the internet gateway.
                                   type: string
                                 ipamPool:
-                                  description: Pool that provides the range; excludes cidrBlock.
+                                  description: IPAM pool that provides the CIDR block. Cannot be set with cidrBlock.
                                   properties:
                                     id:
                                       description: ID of the pool.
@@ -636,7 +636,7 @@ spec:
                                       description: ID of the egress-only internet gateway.
                                       type: string
                                     ipamPool:
-                                      description: Pool that provides the range.
+                                      description: IPAM pool that provides the CIDR block.
                                       properties:
                                         id:
                                           description: ID of the pool.
@@ -650,7 +650,7 @@ spec:
                                           type: integer
                                       type: object
                                     poolId:
-                                      description: Pool with your own addresses.
+                                      description: ID of your own IPv6 address pool (BYOIP).
                                       type: string
                                   type: object
                                 privateDnsHostnameTypeOnLaunch:
@@ -660,7 +660,7 @@ spec:
                                     - resource-name
                                   type: string
                                 secondaryCidrBlocks:
-                                  description: Further ranges of the VPC.
+                                  description: Secondary CIDR blocks of the VPC.
                                   items:
                                     properties:
                                       ipv4CidrBlock:
@@ -673,7 +673,7 @@ spec:
                                   type: array
                                 subnetSchema:
                                   default: PreferPrivate
-                                  description: Which subnets get the larger ranges.
+                                  description: Whether private or public subnets get the larger CIDR blocks.
                                   enum:
                                     - PreferPrivate
                                     - PreferPublic
@@ -692,7 +692,7 @@ spec:
                           description: AWS region. Immutable.
                           type: string
                         s3Bucket:
-                          description: Bucket for bootstrap data of the format ignition.
+                          description: S3 bucket for bootstrap data in Ignition format.
                           properties:
                             bestEffortDeleteObjects:
                               description: Whether a failed deletion of an object is ignored.
@@ -722,14 +722,14 @@ spec:
                           description: "A second load balancer of the API server, such as an internal one."
                           properties:
                             additionalListeners:
-                              description: Further ports; not for classic load balancers.
+                              description: Additional listeners. Not supported for classic load balancers.
                               items:
                                 properties:
                                   healthCheck:
                                     description: Health check of the targets.
                                     properties:
                                       intervalSeconds:
-                                        description: Seconds between two checks.
+                                        description: Seconds between health checks.
                                         format: int64
                                         maximum: 300.0
                                         minimum: 5.0
@@ -754,7 +754,7 @@ spec:
                                         minimum: 2.0
                                         type: integer
                                       timeoutSeconds:
-                                        description: Seconds until a check without answer fails.
+                                        description: "Timeout of a health check, in seconds."
                                         format: int64
                                         maximum: 120.0
                                         minimum: 2.0
@@ -792,7 +792,7 @@ spec:
                                 - port
                               x-kubernetes-list-type: map
                             additionalSecurityGroups:
-                              description: IDs of further security groups.
+                              description: IDs of additional security groups.
                               items:
                                 type: string
                               type: array
@@ -803,7 +803,7 @@ spec:
                               description: Whether control plane nodes reach the endpoint through the load balancer instead of locally.
                               type: boolean
                             dnsResolutionCheck:
-                              description: Whether its DNS name must resolve before the cluster is ready.
+                              description: Whether the load balancer's DNS name must resolve before the cluster is ready.
                               enum:
                                 - None
                                 - Enabled
@@ -812,7 +812,7 @@ spec:
                               description: Health check of the targets.
                               properties:
                                 intervalSeconds:
-                                  description: Seconds between two checks.
+                                  description: Seconds between health checks.
                                   format: int64
                                   maximum: 300.0
                                   minimum: 5.0
@@ -824,7 +824,7 @@ spec:
                                   minimum: 2.0
                                   type: integer
                                 timeoutSeconds:
-                                  description: Seconds until a check without answer fails.
+                                  description: "Timeout of a health check, in seconds."
                                   format: int64
                                   maximum: 120.0
                                   minimum: 2.0
@@ -859,7 +859,7 @@ spec:
                                     description: Purpose of the rule.
                                     type: string
                                   fromPort:
-                                    description: First port.
+                                    description: First port of the range.
                                     format: int64
                                     type: integer
                                   ipv6CidrBlocks:
@@ -882,12 +882,12 @@ spec:
                                       - "50"
                                     type: string
                                   sourceSecurityGroupIds:
-                                    description: Security groups that the rule allows; excludes ranges.
+                                    description: Security groups that the rule allows. Cannot be set with CIDR blocks.
                                     items:
                                       type: string
                                     type: array
                                   sourceSecurityGroupRoles:
-                                    description: Roles of security groups that the rule allows; excludes ranges.
+                                    description: Roles of security groups that the rule allows. Cannot be set with CIDR blocks.
                                     items:
                                       enum:
                                         - bastion
@@ -899,7 +899,7 @@ spec:
                                       type: string
                                     type: array
                                   toPort:
-                                    description: Last port.
+                                    description: Last port of the range.
                                     format: int64
                                     type: integer
                                 required:
@@ -929,7 +929,7 @@ spec:
                               type: boolean
                             scheme:
                               default: internet-facing
-                              description: Whether it is reachable from the internet. Immutable.
+                              description: Whether the load balancer is internet-facing or internal. Immutable.
                               enum:
                                 - internet-facing
                                 - internal

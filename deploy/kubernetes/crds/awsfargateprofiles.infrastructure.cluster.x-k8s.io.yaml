@@ -33,7 +33,7 @@ spec:
                 additionalTags:
                   additionalProperties:
                     type: string
-                  description: "Tags of the profile, besides those of the control plane."
+                  description: "Tags of the profile, in addition to those of the control plane."
                   type: object
                 clusterName:
                   description: Name of the Cluster.
@@ -45,10 +45,10 @@ spec:
                   maxLength: 100
                   type: string
                 roleName:
-                  description: "The existing IAM role that starts the Pods. Default: eks-fargate.cluster-api-provider-aws.sigs.k8s.io."
+                  description: "Name of the existing IAM Pod execution role. Default: eks-fargate.cluster-api-provider-aws.sigs.k8s.io."
                   type: string
                 selectors:
-                  description: A Pod that matches one of them runs on Fargate.
+                  description: A Pod that matches any of these selectors runs on Fargate.
                   items:
                     properties:
                       labels:
@@ -63,7 +63,7 @@ spec:
                   maxItems: 5
                   type: array
                 subnetIDs:
-                  description: "Private subnets of the Pods. Default: all of the cluster."
+                  description: "Private subnets for the Pods. Default: all private subnets of the cluster."
                   items:
                     type: string
                   maxItems: 100

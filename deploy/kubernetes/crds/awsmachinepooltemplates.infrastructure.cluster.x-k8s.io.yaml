@@ -26,10 +26,10 @@ spec:
             spec:
               properties:
                 template:
-                  description: The objects made from this template.
+                  description: Template for the objects to create.
                   properties:
                     metadata:
-                      description: Labels and annotations of the objects made from this template.
+                      description: Labels and annotations of the objects created from this template.
                       properties:
                         annotations:
                           additionalProperties:
@@ -48,10 +48,10 @@ spec:
                         additionalTags:
                           additionalProperties:
                             type: string
-                          description: "Tags of the group, the launch template and new instances, besides those of the AWSCluster."
+                          description: "Tags of the Auto Scaling group, the launch template and new instances, in addition to those of the AWSCluster."
                           type: object
                         availabilityZoneSubnetType:
-                          description: The subnets to use in these zones. Default private.
+                          description: Type of the subnets to use in the availability zones. Default private.
                           enum:
                             - public
                             - private
@@ -67,7 +67,7 @@ spec:
                           description: Configuration of the instances. A change replaces them.
                           properties:
                             additionalSecurityGroups:
-                              description: "Further security groups, by ID."
+                              description: "Additional security groups, by ID."
                               items:
                                 properties:
                                   filters:
@@ -93,10 +93,10 @@ spec:
                                 type: object
                               type: array
                             ami:
-                              description: "The image. Default: the newest image of the Kubernetes version."
+                              description: "The AMI. Default: the newest image for the Kubernetes version."
                               properties:
                                 eksLookupType:
-                                  description: Family of EKS images to look up in.
+                                  description: Family of EKS-optimized images in which to look up the AMI.
                                   enum:
                                     - AmazonLinux
                                     - AmazonLinuxGPU
@@ -124,21 +124,21 @@ spec:
                               properties:
                                 httpEndpoint:
                                   default: enabled
-                                  description: Whether the service is enabled.
+                                  description: Whether the instance metadata service is enabled.
                                   enum:
                                     - enabled
                                     - disabled
                                   type: string
                                 httpProtocolIpv6:
                                   default: disabled
-                                  description: Whether the service answers over IPv6.
+                                  description: Whether the metadata service is reachable over IPv6.
                                   enum:
                                     - enabled
                                     - disabled
                                   type: string
                                 httpPutResponseHopLimit:
                                   default: 1
-                                  description: "How many network hops an answer may take, 1 to 64."
+                                  description: "Hop limit for responses of the metadata service, 1 to 64."
                                   format: int64
                                   maximum: 64.0
                                   minimum: 1.0
@@ -152,7 +152,7 @@ spec:
                                   type: string
                                 instanceMetadataTags:
                                   default: disabled
-                                  description: Whether the service shows the instance's tags.
+                                  description: Whether the metadata service exposes the instance's tags.
                                   enum:
                                     - enabled
                                     - disabled
@@ -163,17 +163,17 @@ spec:
                               minLength: 2
                               type: string
                             name:
-                              description: "Has no effect: the launch template has the name of the group."
+                              description: "Has no effect: the launch template is named after the Auto Scaling group."
                               type: string
                             nonRootVolumes:
-                              description: Further volumes.
+                              description: Additional volumes.
                               items:
                                 properties:
                                   deviceName:
                                     description: "Device name, such as /dev/sdb; required for disks other than the root."
                                     type: string
                                   encrypted:
-                                    description: Whether it is encrypted.
+                                    description: Whether the volume is encrypted.
                                     type: boolean
                                   encryptionKey:
                                     description: KMS key; the account's default when absent.
@@ -199,7 +199,7 @@ spec:
                                 type: object
                               type: array
                             privateDnsName:
-                              description: The form of the instances' host names.
+                              description: Hostname type and private DNS records of the instances.
                               properties:
                                 enableResourceNameDnsAAAARecord:
                                   description: Whether the resource name resolves to IPv6.
@@ -221,7 +221,7 @@ spec:
                                   description: "Device name, such as /dev/sdb; required for disks other than the root."
                                   type: string
                                 encrypted:
-                                  description: Whether it is encrypted.
+                                  description: Whether the volume is encrypted.
                                   type: boolean
                                 encryptionKey:
                                   description: KMS key; the account's default when absent.
@@ -259,7 +259,7 @@ spec:
                             - instanceType
                           type: object
                         capacityRebalance:
-                          description: Only false is supported.
+                          description: Capacity Rebalancing for spot instances. Only false is supported.
                           type: boolean
                         defaultCoolDown:
                           description: "Time between two scaling activities of simple scaling policies, such as 5m. Default 300s."
@@ -270,16 +270,16 @@ spec:
                           format: duration
                           type: string
                         ignition:
-                          description: "Delivery of the bootstrap data to Ignition. Default: as user data."
+                          description: "How Ignition receives the bootstrap data. Default: as user data."
                           properties:
                             proxy:
-                              description: Proxy for ignition; from version 3.1 on.
+                              description: Proxy for Ignition. Requires Ignition version 3.1 or later.
                               properties:
                                 httpProxy:
-                                  description: Proxy for http.
+                                  description: Proxy for HTTP requests.
                                   type: string
                                 httpsProxy:
-                                  description: Proxy for https.
+                                  description: Proxy for HTTPS requests.
                                   type: string
                                 noProxy:
                                   description: Hosts reached without proxy.
@@ -297,7 +297,7 @@ spec:
                                 - UnencryptedUserData
                               type: string
                             tls:
-                              description: Certificate authorities that ignition trusts.
+                              description: Certificate authorities that Ignition trusts.
                               properties:
                                 certificateAuthorities:
                                   description: URLs of files with certificate authorities.
@@ -308,7 +308,7 @@ spec:
                                   type: array
                               type: object
                             version:
-                              description: Version of the ignition format. Default 2.3.
+                              description: Version of the Ignition format. Default 2.3.
                               enum:
                                 - "2.3"
                                 - "3.0"
@@ -319,22 +319,22 @@ spec:
                               type: string
                           type: object
                         lifecycleHooks:
-                          description: Hooks that hold an instance when it starts or ends.
+                          description: Lifecycle hooks that pause an instance when it launches or terminates.
                           items:
                             properties:
                               defaultResult:
-                                description: The result if no answer comes. Default ABANDON.
+                                description: The result if the hook times out. Default ABANDON.
                                 enum:
                                   - CONTINUE
                                   - ABANDON
                                 type: string
                               heartbeatTimeout:
-                                description: "How long an instance waits for an answer, 30s to 2h. Default 1h."
+                                description: "How long an instance waits for the hook to complete, 30s to 2h. Default 1h."
                                 format: duration
                                 minLength: 1
                                 type: string
                               lifecycleTransition:
-                                description: Whether the hook holds instances that start or instances that end.
+                                description: Whether the hook pauses launching or terminating instances.
                                 enum:
                                   - autoscaling:EC2_INSTANCE_LAUNCHING
                                   - autoscaling:EC2_INSTANCE_TERMINATING
@@ -353,7 +353,7 @@ spec:
                                 maxLength: 255
                                 type: string
                               roleARN:
-                                description: The role with which AWS notifies the target.
+                                description: The IAM role that AWS uses to notify the target.
                                 maxLength: 255
                                 type: string
                             required:
@@ -364,14 +364,14 @@ spec:
                           type: array
                         maxSize:
                           default: 1
-                          description: The most replicas. A rollout may add its surge.
+                          description: Maximum number of replicas. Surge instances may exceed it during a rollout.
                           format: int32
                           maximum: 1000.0
                           minimum: 1.0
                           type: integer
                         minSize:
                           default: 1
-                          description: The fewest replicas.
+                          description: Minimum number of replicas.
                           format: int32
                           maximum: 1000.0
                           minimum: 0.0
@@ -394,7 +394,7 @@ spec:
                                   minimum: 0.0
                                   type: integer
                                 onDemandPercentageAboveBaseCapacity:
-                                  description: The share of further instances that run on demand. Default 100.
+                                  description: Percentage of on-demand instances above the base capacity. Default 100.
                                   format: int32
                                   maximum: 100.0
                                   minimum: 0.0
@@ -409,7 +409,7 @@ spec:
                                   type: string
                               type: object
                             overrides:
-                              description: "Types that replace the launch template's, the preferred type first."
+                              description: "Instance types that override the launch template's type, in order of preference."
                               items:
                                 properties:
                                   instanceType:
@@ -424,37 +424,37 @@ spec:
                               type: array
                           type: object
                         providerID:
-                          description: ARN of the group. The provider writes it.
+                          description: ARN of the Auto Scaling group; set by the provider.
                           type: string
                         providerIDList:
-                          description: The providerIDs of the instances. The provider writes them.
+                          description: The providerIDs of the instances; set by the provider.
                           items:
                             type: string
                           type: array
                         refreshPreferences:
-                          description: Limits of a rollout.
+                          description: Settings for the rolling replacement of instances.
                           properties:
                             disable:
-                              description: True keeps outdated instances until their Machines are deleted.
+                              description: "If true, outdated instances are not replaced until their Machines are deleted."
                               type: boolean
                             instanceWarmup:
                               description: "Has no effect: a rollout waits until the new Machine is Available."
                               format: int64
                               type: integer
                             maxHealthyPercentage:
-                              description: "The most instances in a rollout, in percent of the replicas. Default: one more than the replicas."
+                              description: "Maximum number of instances during a rollout, as a percentage of the replicas. Default: one more than the replicas."
                               format: int32
                               maximum: 200.0
                               minimum: 100.0
                               type: integer
                             minHealthyPercentage:
-                              description: The share of the replicas that stays available in a rollout. Default 100.
+                              description: Percentage of the replicas that must stay available during a rollout. Default 100.
                               format: int32
                               maximum: 100.0
                               minimum: 0.0
                               type: integer
                             strategy:
-                              description: Only Rolling exists.
+                              description: Rollout strategy. Only Rolling is supported.
                               enum:
                                 - Rolling
                               type: string

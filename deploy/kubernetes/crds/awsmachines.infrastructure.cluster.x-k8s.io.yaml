@@ -40,7 +40,7 @@ spec:
             spec:
               properties:
                 additionalSecurityGroups:
-                  description: Further security groups.
+                  description: Additional security groups.
                   items:
                     properties:
                       filters:
@@ -68,13 +68,13 @@ spec:
                 additionalTags:
                   additionalProperties:
                     type: string
-                  description: Further tags for every AWS resource that the provider creates.
+                  description: Additional tags for every AWS resource that the provider creates.
                   type: object
                 ami:
                   description: Machine image.
                   properties:
                     eksLookupType:
-                      description: Family of EKS images to look up in.
+                      description: Family of EKS-optimized images in which to look up the AMI.
                       enum:
                         - AmazonLinux
                         - AmazonLinuxGPU
@@ -103,7 +103,7 @@ spec:
                     - Open
                   type: string
                 cloudInit:
-                  description: Delivery of the bootstrap data to cloud-init.
+                  description: How cloud-init receives the bootstrap data.
                   properties:
                     insecureSkipSecretsManager:
                       description: Whether user data contains the bootstrap data itself instead of a reference to a secret.
@@ -127,7 +127,7 @@ spec:
                   minProperties: 1
                   properties:
                     confidentialCompute:
-                      description: Whether memory is encrypted against the host.
+                      description: Whether the instance's memory is encrypted (confidential computing).
                       enum:
                         - Disabled
                         - AMDEncryptedVirtualizationNestedPaging
@@ -149,7 +149,7 @@ spec:
                       type: object
                   type: object
                 elasticIpPool:
-                  description: Pool that contains the public address.
+                  description: Elastic IP pool that provides the public address.
                   properties:
                     publicIpv4Pool:
                       description: ID of your own address pool.
@@ -181,16 +181,16 @@ spec:
                   description: Name of the instance profile.
                   type: string
                 ignition:
-                  description: Delivery of the bootstrap data to ignition.
+                  description: How Ignition receives the bootstrap data.
                   properties:
                     proxy:
-                      description: Proxy for ignition; from version 3.1 on.
+                      description: Proxy for Ignition. Requires Ignition version 3.1 or later.
                       properties:
                         httpProxy:
-                          description: Proxy for http.
+                          description: Proxy for HTTP requests.
                           type: string
                         httpsProxy:
-                          description: Proxy for https.
+                          description: Proxy for HTTPS requests.
                           type: string
                         noProxy:
                           description: Hosts reached without proxy.
@@ -208,7 +208,7 @@ spec:
                         - UnencryptedUserData
                       type: string
                     tls:
-                      description: Certificate authorities that ignition trusts.
+                      description: Certificate authorities that Ignition trusts.
                       properties:
                         certificateAuthorities:
                           description: URLs of files with certificate authorities.
@@ -219,7 +219,7 @@ spec:
                           type: array
                       type: object
                     version:
-                      description: Version of the ignition format. Default 2.3.
+                      description: Version of the Ignition format. Default 2.3.
                       enum:
                         - "2.3"
                         - "3.0"
@@ -246,21 +246,21 @@ spec:
                   properties:
                     httpEndpoint:
                       default: enabled
-                      description: Whether the service is enabled.
+                      description: Whether the instance metadata service is enabled.
                       enum:
                         - enabled
                         - disabled
                       type: string
                     httpProtocolIpv6:
                       default: disabled
-                      description: Whether the service answers over IPv6.
+                      description: Whether the metadata service is reachable over IPv6.
                       enum:
                         - enabled
                         - disabled
                       type: string
                     httpPutResponseHopLimit:
                       default: 1
-                      description: "How many network hops an answer may take, 1 to 64."
+                      description: "Hop limit for responses of the metadata service, 1 to 64."
                       format: int64
                       maximum: 64.0
                       minimum: 1.0
@@ -274,7 +274,7 @@ spec:
                       type: string
                     instanceMetadataTags:
                       default: disabled
-                      description: Whether the service shows the instance's tags.
+                      description: Whether the metadata service exposes the instance's tags.
                       enum:
                         - enabled
                         - disabled
@@ -304,14 +304,14 @@ spec:
                   maxItems: 2
                   type: array
                 nonRootVolumes:
-                  description: Further disks.
+                  description: Additional volumes.
                   items:
                     properties:
                       deviceName:
                         description: "Device name, such as /dev/sdb; required for disks other than the root."
                         type: string
                       encrypted:
-                        description: Whether it is encrypted.
+                        description: Whether the volume is encrypted.
                         type: boolean
                       encryptionKey:
                         description: KMS key; the account's default when absent.
@@ -374,7 +374,7 @@ spec:
                       description: "Device name, such as /dev/sdb; required for disks other than the root."
                       type: string
                     encrypted:
-                      description: Whether it is encrypted.
+                      description: Whether the volume is encrypted.
                       type: boolean
                     encryptionKey:
                       description: KMS key; the account's default when absent.
@@ -517,10 +517,10 @@ spec:
                     type: object
                   type: array
                 dedicatedHost:
-                  description: The dedicated host it runs on.
+                  description: The dedicated host on which the instance runs.
                   properties:
                     id:
-                      description: ID of the host.
+                      description: ID of the dedicated host.
                       type: string
                   type: object
                 failureMessage:
@@ -536,7 +536,7 @@ spec:
                   description: Whether AWS may interrupt the instance at any time.
                   type: boolean
                 ready:
-                  description: The instance runs.
+                  description: The instance is running.
                   type: boolean
               type: object
             apiVersion:

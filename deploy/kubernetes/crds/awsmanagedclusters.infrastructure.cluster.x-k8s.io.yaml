@@ -91,10 +91,10 @@ spec:
                       attributes:
                         additionalProperties:
                           type: string
-                        description: Further attributes.
+                        description: Additional attributes.
                         type: object
                       controlPlane:
-                        description: Whether control plane Machines may run there.
+                        description: Whether control plane Machines may run in this zone.
                         type: boolean
                     type: object
                   description: "Availability zones for Machines, by name."

@@ -28,10 +28,10 @@ spec:
             spec:
               properties:
                 template:
-                  description: The objects made from this template.
+                  description: Template for the objects to create.
                   properties:
                     metadata:
-                      description: Labels and annotations of the objects made from this template.
+                      description: Labels and annotations of the objects created from this template.
                       properties:
                         annotations:
                           additionalProperties:

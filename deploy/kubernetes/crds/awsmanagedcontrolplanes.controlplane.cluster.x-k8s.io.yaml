@@ -48,7 +48,7 @@ spec:
                   properties:
                     authenticationMode:
                       default: config_map
-                      description: The sources of access rights. It can only move towards api.
+                      description: "Authentication mode. It can change only in the order config_map, api_and_config_map, api."
                       enum:
                         - config_map
                         - api_and_config_map
@@ -60,7 +60,7 @@ spec:
                       type: boolean
                   type: object
                 accessEntries:
-                  description: IAM principals with access. They need the mode api or api_and_config_map.
+                  description: IAM principals with access to the cluster. Requires the authentication mode api or api_and_config_map.
                   items:
                     properties:
                       accessPolicies:
@@ -103,7 +103,7 @@ spec:
                         type: string
                       type:
                         default: standard
-                        description: Type of the entry.
+                        description: Type of the access entry.
                         enum:
                           - standard
                           - ec2_linux
@@ -124,7 +124,7 @@ spec:
                 additionalTags:
                   additionalProperties:
                     type: string
-                  description: Further tags for every AWS resource that the provider creates.
+                  description: Additional tags for every AWS resource that the provider creates.
                   type: object
                 addons:
                   description: EKS add-ons.
@@ -135,7 +135,7 @@ spec:
                         type: string
                       conflictResolution:
                         default: overwrite
-                        description: How EKS treats fields that somebody changed in the cluster.
+                        description: How EKS resolves conflicts with fields that were changed in the cluster.
                         enum:
                           - overwrite
                           - none
@@ -147,7 +147,7 @@ spec:
                         minLength: 2
                         type: string
                       preserveOnDelete:
-                        description: Whether its objects stay in the cluster when the add-on is deleted.
+                        description: Whether the add-on's objects stay in the cluster when the add-on is deleted.
                         type: boolean
                       serviceAccountRoleARN:
                         description: IAM role of the add-on's service account.
@@ -166,10 +166,10 @@ spec:
                   description: Whether IAM gets an OIDC provider for the cluster's service accounts.
                   type: boolean
                 bastion:
-                  description: Host for SSH access into the network.
+                  description: Bastion host for SSH access to the VPC.
                   properties:
                     allowedCIDRBlocks:
-                      description: Address ranges that may use SSH. Default all.
+                      description: "CIDR blocks from which SSH is allowed. Default: all addresses."
                       items:
                         type: string
                       type: array
@@ -213,7 +213,7 @@ spec:
                       description: ARN or alias of the KMS key.
                       type: string
                     resources:
-                      description: The encrypted resources. EKS takes only secrets.
+                      description: The resources to encrypt. EKS supports only secrets.
                       items:
                         type: string
                       type: array
@@ -228,16 +228,16 @@ spec:
                       description: Whether the API server can be reached from the internet. Default true.
                       type: boolean
                     publicCIDRs:
-                      description: The ranges that may use the public endpoint. Default all.
+                      description: "CIDR blocks that may access the public endpoint. Default: all addresses."
                       items:
                         type: string
                       type: array
                   type: object
                 iamAuthenticatorConfig:
-                  description: Further entries of the ConfigMap aws-auth.
+                  description: Additional entries for the aws-auth ConfigMap.
                   properties:
                     mapRoles:
-                      description: Kubernetes users of IAM roles.
+                      description: Mappings from IAM roles to Kubernetes users.
                       items:
                         properties:
                           groups:
@@ -261,7 +261,7 @@ spec:
                       maxItems: 200
                       type: array
                     mapUsers:
-                      description: Kubernetes users of IAM users.
+                      description: Mappings from IAM users to Kubernetes users.
                       items:
                         properties:
                           groups:
@@ -286,7 +286,7 @@ spec:
                       type: array
                   type: object
                 identityRef:
-                  description: Identity with which AWS is called. Default AWSClusterControllerIdentity default.
+                  description: "Identity used to call AWS. Default: the AWSClusterControllerIdentity named default."
                   properties:
                     kind:
                       description: Kind of the identity.
@@ -348,7 +348,7 @@ spec:
                   description: "VPC, subnets and security groups."
                   properties:
                     additionalControlPlaneIngressRules:
-                      description: Further rules of the control plane's security group.
+                      description: Additional ingress rules for the control plane's security group.
                       items:
                         properties:
                           cidrBlocks:
@@ -360,7 +360,7 @@ spec:
                             description: Purpose of the rule.
                             type: string
                           fromPort:
-                            description: First port.
+                            description: First port of the range.
                             format: int64
                             type: integer
                           ipv6CidrBlocks:
@@ -383,12 +383,12 @@ spec:
                               - "50"
                             type: string
                           sourceSecurityGroupIds:
-                            description: Security groups that the rule allows; excludes ranges.
+                            description: Security groups that the rule allows. Cannot be set with CIDR blocks.
                             items:
                               type: string
                             type: array
                           sourceSecurityGroupRoles:
-                            description: Roles of security groups that the rule allows; excludes ranges.
+                            description: Roles of security groups that the rule allows. Cannot be set with CIDR blocks.
                             items:
                               enum:
                                 - bastion
@@ -400,7 +400,7 @@ spec:
                               type: string
                             type: array
                           toPort:
-                            description: Last port.
+                            description: Last port of the range.
                             format: int64
                             type: integer
                         required:
@@ -411,7 +411,7 @@ spec:
                         type: object
                       type: array
                     additionalNodeIngressRules:
-                      description: Further rules of the nodes' security group.
+                      description: Additional ingress rules for the nodes' security group.
                       items:
                         properties:
                           cidrBlocks:
@@ -423,7 +423,7 @@ spec:
                             description: Purpose of the rule.
                             type: string
                           fromPort:
-                            description: First port.
+                            description: First port of the range.
                             format: int64
                             type: integer
                           ipv6CidrBlocks:
@@ -446,12 +446,12 @@ spec:
                               - "50"
                             type: string
                           sourceSecurityGroupIds:
-                            description: Security groups that the rule allows; excludes ranges.
+                            description: Security groups that the rule allows. Cannot be set with CIDR blocks.
                             items:
                               type: string
                             type: array
                           sourceSecurityGroupRoles:
-                            description: Roles of security groups that the rule allows; excludes ranges.
+                            description: Roles of security groups that the rule allows. Cannot be set with CIDR blocks.
                             items:
                               enum:
                                 - bastion
@@ -463,7 +463,7 @@ spec:
                               type: string
                             type: array
                           toPort:
-                            description: Last port.
+                            description: Last port of the range.
                             format: int64
                             type: integer
                         required:
@@ -474,24 +474,24 @@ spec:
                         type: object
                       type: array
                     cni:
-                      description: Rules that the network plug-in needs.
+                      description: Security group rules that the CNI plugin needs.
                       properties:
                         cniIngressRules:
-                          description: Rules between the nodes; those of Calico when absent.
+                          description: "Ingress rules for traffic between nodes. Default: the rules for Calico."
                           items:
                             properties:
                               description:
                                 description: Purpose of the rule.
                                 type: string
                               fromPort:
-                                description: First port.
+                                description: First port of the range.
                                 format: int64
                                 type: integer
                               protocol:
                                 description: Protocol.
                                 type: string
                               toPort:
-                                description: Last port.
+                                description: Last port of the range.
                                 format: int64
                                 type: integer
                             required:
@@ -503,7 +503,7 @@ spec:
                           type: array
                       type: object
                     nodePortIngressRuleCidrBlocks:
-                      description: Address ranges that may use NodePorts.
+                      description: CIDR blocks that may access NodePorts.
                       items:
                         type: string
                       type: array
@@ -544,7 +544,7 @@ spec:
                             description: ID of the subnet in AWS.
                             type: string
                           routeTableId:
-                            description: ID of its route table.
+                            description: ID of the subnet's route table.
                             type: string
                           tags:
                             additionalProperties:
@@ -552,7 +552,7 @@ spec:
                             description: Tags by key.
                             type: object
                           zoneType:
-                            description: Type of its zone.
+                            description: Type of the subnet's zone.
                             enum:
                               - availability-zone
                               - local-zone
@@ -570,7 +570,7 @@ spec:
                       properties:
                         availabilityZoneSelection:
                           default: Ordered
-                          description: How zones are chosen if the region has more.
+                          description: How zones are chosen if the region has more than availabilityZoneUsageLimit.
                           enum:
                             - Ordered
                             - Random
@@ -617,7 +617,7 @@ spec:
                           description: ID of the internet gateway.
                           type: string
                         ipamPool:
-                          description: Pool that provides the range; excludes cidrBlock.
+                          description: IPAM pool that provides the CIDR block. Cannot be set with cidrBlock.
                           properties:
                             id:
                               description: ID of the pool.
@@ -640,7 +640,7 @@ spec:
                               description: ID of the egress-only internet gateway.
                               type: string
                             ipamPool:
-                              description: Pool that provides the range.
+                              description: IPAM pool that provides the CIDR block.
                               properties:
                                 id:
                                   description: ID of the pool.
@@ -654,7 +654,7 @@ spec:
                                   type: integer
                               type: object
                             poolId:
-                              description: Pool with your own addresses.
+                              description: ID of your own IPv6 address pool (BYOIP).
                               type: string
                           type: object
                         privateDnsHostnameTypeOnLaunch:
@@ -664,7 +664,7 @@ spec:
                             - resource-name
                           type: string
                         secondaryCidrBlocks:
-                          description: Further ranges of the VPC.
+                          description: Secondary CIDR blocks of the VPC.
                           items:
                             properties:
                               ipv4CidrBlock:
@@ -677,7 +677,7 @@ spec:
                           type: array
                         subnetSchema:
                           default: PreferPrivate
-                          description: Which subnets get the larger ranges.
+                          description: Whether private or public subnets get the larger CIDR blocks.
                           enum:
                             - PreferPrivate
                             - PreferPublic
@@ -690,7 +690,7 @@ spec:
                       type: object
                   type: object
                 oidcIdentityProviderConfig:
-                  description: An OIDC issuer whose users may sign in to the cluster.
+                  description: An OIDC identity provider that authenticates users of the cluster.
                   properties:
                     clientId:
                       description: Audience of the tokens.
@@ -735,7 +735,7 @@ spec:
                   description: Whether the control plane uses only the private subnets.
                   type: boolean
                 roleAdditionalPolicies:
-                  description: ARNs of further IAM policies. With them the provider makes the role. The setting capi.aws.role-policies must list them.
+                  description: "ARNs of additional IAM policies. If set, the provider creates the role. The policies must be listed in the setting capi.aws.role-policies."
                   items:
                     type: string
                   maxItems: 20
@@ -752,14 +752,14 @@ spec:
                   description: Permissions boundary of a role that the provider creates. Not supported.
                   type: string
                 secondaryCidrBlock:
-                  description: "A further range of the VPC for Pods, with a subnet in each zone."
+                  description: "Secondary CIDR block of the VPC for Pods, with a subnet in each zone."
                   type: string
                 sshKeyName:
                   description: Name of the EC2 key pair; empty for none.
                   type: string
                 tokenMethod:
                   default: iam-authenticator
-                  description: The program that gets tokens in the kubeconfig for users.
+                  description: The program that the user kubeconfig runs to get tokens.
                   enum:
                     - iam-authenticator
                     - aws-cli
@@ -884,7 +884,7 @@ spec:
                         description: IAM role of the add-on's service account.
                         type: string
                       status:
-                        description: State as EKS names it.
+                        description: "State of the add-on, as reported by EKS."
                         type: string
                       version:
                         description: The installed version.
@@ -892,10 +892,10 @@ spec:
                     type: object
                   type: array
                 bastion:
-                  description: The bastion.
+                  description: The bastion instance.
                   properties:
                     addresses:
-                      description: Its addresses.
+                      description: Addresses of the instance.
                       items:
                         properties:
                           address:
@@ -939,7 +939,7 @@ spec:
                       minProperties: 1
                       properties:
                         confidentialCompute:
-                          description: Whether memory is encrypted against the host.
+                          description: Whether the instance's memory is encrypted (confidential computing).
                           enum:
                             - Disabled
                             - AMDEncryptedVirtualizationNestedPaging
@@ -961,7 +961,7 @@ spec:
                           type: object
                       type: object
                     ebsOptimized:
-                      description: Whether it is optimized for EBS.
+                      description: Whether the instance is EBS-optimized.
                       type: boolean
                     enaSupport:
                       description: Whether the instance has enhanced networking.
@@ -976,7 +976,7 @@ spec:
                       description: Dedicated host to launch on.
                       type: string
                     iamProfile:
-                      description: Its instance profile.
+                      description: IAM instance profile of the instance.
                       type: string
                     id:
                       description: ID of the instance.
@@ -989,21 +989,21 @@ spec:
                       properties:
                         httpEndpoint:
                           default: enabled
-                          description: Whether the service is enabled.
+                          description: Whether the instance metadata service is enabled.
                           enum:
                             - enabled
                             - disabled
                           type: string
                         httpProtocolIpv6:
                           default: disabled
-                          description: Whether the service answers over IPv6.
+                          description: Whether the metadata service is reachable over IPv6.
                           enum:
                             - enabled
                             - disabled
                           type: string
                         httpPutResponseHopLimit:
                           default: 1
-                          description: "How many network hops an answer may take, 1 to 64."
+                          description: "Hop limit for responses of the metadata service, 1 to 64."
                           format: int64
                           maximum: 64.0
                           minimum: 1.0
@@ -1017,7 +1017,7 @@ spec:
                           type: string
                         instanceMetadataTags:
                           default: disabled
-                          description: Whether the service shows the instance's tags.
+                          description: Whether the metadata service exposes the instance's tags.
                           enum:
                             - enabled
                             - disabled
@@ -1045,14 +1045,14 @@ spec:
                         type: string
                       type: array
                     nonRootVolumes:
-                      description: Further disks.
+                      description: Additional volumes.
                       items:
                         properties:
                           deviceName:
                             description: "Device name, such as /dev/sdb; required for disks other than the root."
                             type: string
                           encrypted:
-                            description: Whether it is encrypted.
+                            description: Whether the volume is encrypted.
                             type: boolean
                           encryptionKey:
                             description: KMS key; the account's default when absent.
@@ -1106,7 +1106,7 @@ spec:
                       description: Private IPv4 address.
                       type: string
                     publicIPOnLaunch:
-                      description: Whether it gets a public address on launch.
+                      description: Whether the instance gets a public address on launch.
                       type: boolean
                     publicIp:
                       description: Public IPv4 address.
@@ -1118,7 +1118,7 @@ spec:
                           description: "Device name, such as /dev/sdb; required for disks other than the root."
                           type: string
                         encrypted:
-                          description: Whether it is encrypted.
+                          description: Whether the volume is encrypted.
                           type: boolean
                         encryptionKey:
                           description: KMS key; the account's default when absent.
@@ -1143,7 +1143,7 @@ spec:
                         - size
                       type: object
                     securityGroupIds:
-                      description: Its security groups.
+                      description: Security groups of the instance.
                       items:
                         type: string
                       type: array
@@ -1158,7 +1158,7 @@ spec:
                       description: Name of the EC2 key pair; empty for none.
                       type: string
                     subnetId:
-                      description: Subnet it is in.
+                      description: Subnet of the instance.
                       type: string
                     tags:
                       additionalProperties:
@@ -1172,10 +1172,10 @@ spec:
                       description: EC2 instance type.
                       type: string
                     userData:
-                      description: "Its user data, in base64."
+                      description: "User data of the instance, in base64."
                       type: string
                     volumeIDs:
-                      description: Its disks.
+                      description: Volumes of the instance.
                       items:
                         type: string
                       type: array
@@ -1228,10 +1228,10 @@ spec:
                       attributes:
                         additionalProperties:
                           type: string
-                        description: Further attributes.
+                        description: Additional attributes.
                         type: object
                       controlPlane:
-                        description: Whether control plane Machines may run there.
+                        description: Whether control plane Machines may run in this zone.
                         type: boolean
                     type: object
                   description: "Availability zones for Machines, by name."
@@ -1311,7 +1311,7 @@ spec:
                                     description: Health check of the targets.
                                     properties:
                                       intervalSeconds:
-                                        description: Seconds between two checks.
+                                        description: Seconds between health checks.
                                         format: int64
                                         type: integer
                                       path:
@@ -1328,7 +1328,7 @@ spec:
                                         format: int64
                                         type: integer
                                       timeoutSeconds:
-                                        description: Seconds until a check without answer fails.
+                                        description: "Timeout of a health check, in seconds."
                                         format: int64
                                         type: integer
                                       unhealthyThresholdCount:
@@ -1359,14 +1359,14 @@ spec:
                               format: int64
                               type: integer
                             interval:
-                              description: Nanoseconds between two checks.
+                              description: Nanoseconds between health checks.
                               format: int64
                               type: integer
                             target:
                               description: "Target of the check, protocol:port[/path]."
                               type: string
                             timeout:
-                              description: Nanoseconds until a check without answer fails.
+                              description: "Timeout of a health check, in nanoseconds."
                               format: int64
                               type: integer
                             unhealthyThreshold:
@@ -1389,7 +1389,7 @@ spec:
                                 format: int64
                                 type: integer
                               instanceProtocol:
-                                description: Protocol towards the instance.
+                                description: Protocol used to connect to the instance.
                                 type: string
                               port:
                                 description: Port.
@@ -1424,10 +1424,10 @@ spec:
                           description: Name.
                           type: string
                         scheme:
-                          description: Whether it is reachable from the internet.
+                          description: Whether the load balancer is internet-facing or internal.
                           type: string
                         securityGroupIds:
-                          description: Its security groups.
+                          description: Security groups of the load balancer.
                           items:
                             type: string
                           type: array
@@ -1516,7 +1516,7 @@ spec:
                                     description: Health check of the targets.
                                     properties:
                                       intervalSeconds:
-                                        description: Seconds between two checks.
+                                        description: Seconds between health checks.
                                         format: int64
                                         type: integer
                                       path:
@@ -1533,7 +1533,7 @@ spec:
                                         format: int64
                                         type: integer
                                       timeoutSeconds:
-                                        description: Seconds until a check without answer fails.
+                                        description: "Timeout of a health check, in seconds."
                                         format: int64
                                         type: integer
                                       unhealthyThresholdCount:
@@ -1564,14 +1564,14 @@ spec:
                               format: int64
                               type: integer
                             interval:
-                              description: Nanoseconds between two checks.
+                              description: Nanoseconds between health checks.
                               format: int64
                               type: integer
                             target:
                               description: "Target of the check, protocol:port[/path]."
                               type: string
                             timeout:
-                              description: Nanoseconds until a check without answer fails.
+                              description: "Timeout of a health check, in nanoseconds."
                               format: int64
                               type: integer
                             unhealthyThreshold:
@@ -1594,7 +1594,7 @@ spec:
                                 format: int64
                                 type: integer
                               instanceProtocol:
-                                description: Protocol towards the instance.
+                                description: Protocol used to connect to the instance.
                                 type: string
                               port:
                                 description: Port.
@@ -1629,10 +1629,10 @@ spec:
                           description: Name.
                           type: string
                         scheme:
-                          description: Whether it is reachable from the internet.
+                          description: Whether the load balancer is internet-facing or internal.
                           type: string
                         securityGroupIds:
-                          description: Its security groups.
+                          description: Security groups of the load balancer.
                           items:
                             type: string
                           type: array
@@ -1654,7 +1654,7 @@ spec:
                             description: ID of the security group.
                             type: string
                           ingressRule:
-                            description: Its rules.
+                            description: Ingress rules of the security group.
                             items:
                               properties:
                                 cidrBlocks:
@@ -1666,7 +1666,7 @@ spec:
                                   description: Purpose of the rule.
                                   type: string
                                 fromPort:
-                                  description: First port.
+                                  description: First port of the range.
                                   format: int64
                                   type: integer
                                 ipv6CidrBlocks:
@@ -1689,12 +1689,12 @@ spec:
                                     - "50"
                                   type: string
                                 sourceSecurityGroupIds:
-                                  description: Security groups that the rule allows; excludes ranges.
+                                  description: Security groups that the rule allows. Cannot be set with CIDR blocks.
                                   items:
                                     type: string
                                   type: array
                                 sourceSecurityGroupRoles:
-                                  description: Roles of security groups that the rule allows; excludes ranges.
+                                  description: Roles of security groups that the rule allows. Cannot be set with CIDR blocks.
                                   items:
                                     enum:
                                       - bastion
@@ -1706,7 +1706,7 @@ spec:
                                     type: string
                                   type: array
                                 toPort:
-                                  description: Last port.
+                                  description: Last port of the range.
                                   format: int64
                                   type: integer
                               required:
@@ -1739,10 +1739,10 @@ spec:
                   description: The OIDC provider in IAM.
                   properties:
                     arn:
-                      description: ARN of the provider.
+                      description: ARN of the OIDC provider.
                       type: string
                     trustPolicy:
-                      description: "A trust policy for the roles of service accounts, to be filled in."
+                      description: Template of a trust policy for the IAM roles of ServiceAccounts.
                       type: string
                   type: object
                 ready:
@@ -1750,7 +1750,7 @@ spec:
                   description: The cluster is ready for nodes.
                   type: boolean
                 version:
-                  description: "The Kubernetes version that runs, with v and a patch number."
+                  description: "The running Kubernetes version, with the prefix v and a patch number."
                   type: string
               required:
                 - ready

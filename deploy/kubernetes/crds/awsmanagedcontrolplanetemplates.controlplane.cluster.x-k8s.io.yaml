@@ -28,10 +28,10 @@ spec:
             spec:
               properties:
                 template:
-                  description: The objects made from this template.
+                  description: Template for the objects to create.
                   properties:
                     metadata:
-                      description: Labels and annotations of the objects made from this template.
+                      description: Labels and annotations of the objects created from this template.
                       properties:
                         annotations:
                           additionalProperties:
@@ -52,7 +52,7 @@ spec:
                           properties:
                             authenticationMode:
                               default: config_map
-                              description: The sources of access rights. It can only move towards api.
+                              description: "Authentication mode. It can change only in the order config_map, api_and_config_map, api."
                               enum:
                                 - config_map
                                 - api_and_config_map
@@ -64,7 +64,7 @@ spec:
                               type: boolean
                           type: object
                         accessEntries:
-                          description: IAM principals with access. They need the mode api or api_and_config_map.
+                          description: IAM principals with access to the cluster. Requires the authentication mode api or api_and_config_map.
                           items:
                             properties:
                               accessPolicies:
@@ -107,7 +107,7 @@ spec:
                                 type: string
                               type:
                                 default: standard
-                                description: Type of the entry.
+                                description: Type of the access entry.
                                 enum:
                                   - standard
                                   - ec2_linux
@@ -128,7 +128,7 @@ spec:
                         additionalTags:
                           additionalProperties:
                             type: string
-                          description: Further tags for every AWS resource that the provider creates.
+                          description: Additional tags for every AWS resource that the provider creates.
                           type: object
                         addons:
                           description: EKS add-ons.
@@ -139,7 +139,7 @@ spec:
                                 type: string
                               conflictResolution:
                                 default: overwrite
-                                description: How EKS treats fields that somebody changed in the cluster.
+                                description: How EKS resolves conflicts with fields that were changed in the cluster.
                                 enum:
                                   - overwrite
                                   - none
@@ -151,7 +151,7 @@ spec:
                                 minLength: 2
                                 type: string
                               preserveOnDelete:
-                                description: Whether its objects stay in the cluster when the add-on is deleted.
+                                description: Whether the add-on's objects stay in the cluster when the add-on is deleted.
                                 type: boolean
                               serviceAccountRoleARN:
                                 description: IAM role of the add-on's service account.
@@ -170,10 +170,10 @@ spec:
                           description: Whether IAM gets an OIDC provider for the cluster's service accounts.
                           type: boolean
                         bastion:
-                          description: Host for SSH access into the network.
+                          description: Bastion host for SSH access to the VPC.
                           properties:
                             allowedCIDRBlocks:
-                              description: Address ranges that may use SSH. Default all.
+                              description: "CIDR blocks from which SSH is allowed. Default: all addresses."
                               items:
                                 type: string
                               type: array
@@ -217,7 +217,7 @@ spec:
                               description: ARN or alias of the KMS key.
                               type: string
                             resources:
-                              description: The encrypted resources. EKS takes only secrets.
+                              description: The resources to encrypt. EKS supports only secrets.
                               items:
                                 type: string
                               type: array
@@ -232,16 +232,16 @@ spec:
                               description: Whether the API server can be reached from the internet. Default true.
                               type: boolean
                             publicCIDRs:
-                              description: The ranges that may use the public endpoint. Default all.
+                              description: "CIDR blocks that may access the public endpoint. Default: all addresses."
                               items:
                                 type: string
                               type: array
                           type: object
                         iamAuthenticatorConfig:
-                          description: Further entries of the ConfigMap aws-auth.
+                          description: Additional entries for the aws-auth ConfigMap.
                           properties:
                             mapRoles:
-                              description: Kubernetes users of IAM roles.
+                              description: Mappings from IAM roles to Kubernetes users.
                               items:
                                 properties:
                                   groups:
@@ -265,7 +265,7 @@ spec:
                               maxItems: 200
                               type: array
                             mapUsers:
-                              description: Kubernetes users of IAM users.
+                              description: Mappings from IAM users to Kubernetes users.
                               items:
                                 properties:
                                   groups:
@@ -290,7 +290,7 @@ spec:
                               type: array
                           type: object
                         identityRef:
-                          description: Identity with which AWS is called. Default AWSClusterControllerIdentity default.
+                          description: "Identity used to call AWS. Default: the AWSClusterControllerIdentity named default."
                           properties:
                             kind:
                               description: Kind of the identity.
@@ -352,7 +352,7 @@ spec:
                           description: "VPC, subnets and security groups."
                           properties:
                             additionalControlPlaneIngressRules:
-                              description: Further rules of the control plane's security group.
+                              description: Additional ingress rules for the control plane's security group.
                               items:
                                 properties:
                                   cidrBlocks:
@@ -364,7 +364,7 @@ spec:
                                     description: Purpose of the rule.
                                     type: string
                                   fromPort:
-                                    description: First port.
+                                    description: First port of the range.
                                     format: int64
                                     type: integer
                                   ipv6CidrBlocks:
@@ -387,12 +387,12 @@ spec:
                                       - "50"
                                     type: string
                                   sourceSecurityGroupIds:
-                                    description: Security groups that the rule allows; excludes ranges.
+                                    description: Security groups that the rule allows. Cannot be set with CIDR blocks.
                                     items:
                                       type: string
                                     type: array
                                   sourceSecurityGroupRoles:
-                                    description: Roles of security groups that the rule allows; excludes ranges.
+                                    description: Roles of security groups that the rule allows. Cannot be set with CIDR blocks.
                                     items:
                                       enum:
                                         - bastion
@@ -404,7 +404,7 @@ spec:
                                       type: string
                                     type: array
                                   toPort:
-                                    description: Last port.
+                                    description: Last port of the range.
                                     format: int64
                                     type: integer
                                 required:
@@ -415,7 +415,7 @@ spec:
                                 type: object
                               type: array
                             additionalNodeIngressRules:
-                              description: Further rules of the nodes' security group.
+                              description: Additional ingress rules for the nodes' security group.
                               items:
                                 properties:
                                   cidrBlocks:
@@ -427,7 +427,7 @@ spec:
                                     description: Purpose of the rule.
                                     type: string
                                   fromPort:
-                                    description: First port.
+                                    description: First port of the range.
                                     format: int64
                                     type: integer
                                   ipv6CidrBlocks:
@@ -450,12 +450,12 @@ spec:
                                       - "50"
                                     type: string
                                   sourceSecurityGroupIds:
-                                    description: Security groups that the rule allows; excludes ranges.
+                                    description: Security groups that the rule allows. Cannot be set with CIDR blocks.
                                     items:
                                       type: string
                                     type: array
                                   sourceSecurityGroupRoles:
-                                    description: Roles of security groups that the rule allows; excludes ranges.
+                                    description: Roles of security groups that the rule allows. Cannot be set with CIDR blocks.
                                     items:
                                       enum:
                                         - bastion
@@ -467,7 +467,7 @@ spec:
                                       type: string
                                     type: array
                                   toPort:
-                                    description: Last port.
+                                    description: Last port of the range.
                                     format: int64
                                     type: integer
                                 required:
@@ -478,24 +478,24 @@ spec:
                                 type: object
                               type: array
                             cni:
-                              description: Rules that the network plug-in needs.
+                              description: Security group rules that the CNI plugin needs.
                               properties:
                                 cniIngressRules:
-                                  description: Rules between the nodes; those of Calico when absent.
+                                  description: "Ingress rules for traffic between nodes. Default: the rules for Calico."
                                   items:
                                     properties:
                                       description:
                                         description: Purpose of the rule.
                                         type: string
                                       fromPort:
-                                        description: First port.
+                                        description: First port of the range.
                                         format: int64
                                         type: integer
                                       protocol:
                                         description: Protocol.
                                         type: string
                                       toPort:
-                                        description: Last port.
+                                        description: Last port of the range.
                                         format: int64
                                         type: integer
                                     required:
@@ -507,7 +507,7 @@ spec:
                                   type: array
                               type: object
                             nodePortIngressRuleCidrBlocks:
-                              description: Address ranges that may use NodePorts.
+                              description: CIDR blocks that may access NodePorts.
                               items:
                                 type: string
                               type: array
@@ -548,7 +548,7 @@ spec:
                                     description: ID of the subnet in AWS.
                                     type: string
                                   routeTableId:
-                                    description: ID of its route table.
+                                    description: ID of the subnet's route table.
                                     type: string
                                   tags:
                                     additionalProperties:
@@ -556,7 +556,7 @@ spec:
                                     description: Tags by key.
                                     type: object
                                   zoneType:
-                                    description: Type of its zone.
+                                    description: Type of the subnet's zone.
                                     enum:
                                       - availability-zone
                                       - local-zone
@@ -574,7 +574,7 @@ spec:
                               properties:
                                 availabilityZoneSelection:
                                   default: Ordered
-                                  description: How zones are chosen if the region has more.
+                                  description: How zones are chosen if the region has more than availabilityZoneUsageLimit.
                                   enum:
                                     - Ordered
                                     - Random
@@ -621,7 +621,7 @@ spec:
                                   description: ID of the internet gateway.
                                   type: string
                                 ipamPool:
-                                  description: Pool that provides the range; excludes cidrBlock.
+                                  description: IPAM pool that provides the CIDR block. Cannot be set with cidrBlock.
                                   properties:
                                     id:
                                       description: ID of the pool.
@@ -644,7 +644,7 @@ spec:
                                       description: ID of the egress-only internet gateway.
                                       type: string
                                     ipamPool:
-                                      description: Pool that provides the range.
+                                      description: IPAM pool that provides the CIDR block.
                                       properties:
                                         id:
                                           description: ID of the pool.
@@ -658,7 +658,7 @@ spec:
                                           type: integer
                                       type: object
                                     poolId:
-                                      description: Pool with your own addresses.
+                                      description: ID of your own IPv6 address pool (BYOIP).
                                       type: string
                                   type: object
                                 privateDnsHostnameTypeOnLaunch:
@@ -668,7 +668,7 @@ spec:
                                     - resource-name
                                   type: string
                                 secondaryCidrBlocks:
-                                  description: Further ranges of the VPC.
+                                  description: Secondary CIDR blocks of the VPC.
                                   items:
                                     properties:
                                       ipv4CidrBlock:
@@ -681,7 +681,7 @@ spec:
                                   type: array
                                 subnetSchema:
                                   default: PreferPrivate
-                                  description: Which subnets get the larger ranges.
+                                  description: Whether private or public subnets get the larger CIDR blocks.
                                   enum:
                                     - PreferPrivate
                                     - PreferPublic
@@ -694,7 +694,7 @@ spec:
                               type: object
                           type: object
                         oidcIdentityProviderConfig:
-                          description: An OIDC issuer whose users may sign in to the cluster.
+                          description: An OIDC identity provider that authenticates users of the cluster.
                           properties:
                             clientId:
                               description: Audience of the tokens.
@@ -739,7 +739,7 @@ spec:
                           description: Whether the control plane uses only the private subnets.
                           type: boolean
                         roleAdditionalPolicies:
-                          description: ARNs of further IAM policies. With them the provider makes the role. The setting capi.aws.role-policies must list them.
+                          description: "ARNs of additional IAM policies. If set, the provider creates the role. The policies must be listed in the setting capi.aws.role-policies."
                           items:
                             type: string
                           maxItems: 20
@@ -756,14 +756,14 @@ spec:
                           description: Permissions boundary of a role that the provider creates. Not supported.
                           type: string
                         secondaryCidrBlock:
-                          description: "A further range of the VPC for Pods, with a subnet in each zone."
+                          description: "Secondary CIDR block of the VPC for Pods, with a subnet in each zone."
                           type: string
                         sshKeyName:
                           description: Name of the EC2 key pair; empty for none.
                           type: string
                         tokenMethod:
                           default: iam-authenticator
-                          description: The program that gets tokens in the kubeconfig for users.
+                          description: The program that the user kubeconfig runs to get tokens.
                           enum:
                             - iam-authenticator
                             - aws-cli

@@ -33,10 +33,10 @@ spec:
                 additionalTags:
                   additionalProperties:
                     type: string
-                  description: "Tags of the node group and the launch template, besides those of the control plane."
+                  description: "Tags of the node group and the launch template, in addition to those of the control plane."
                   type: object
                 amiType:
-                  description: "Family of the image. Default: the choice of EKS for the version. Immutable."
+                  description: "Family of the image. Default: chosen by EKS for the Kubernetes version. Immutable."
                   enum:
                     - AL2_x86_64
                     - AL2_x86_64_GPU
@@ -59,7 +59,7 @@ spec:
                   minLength: 2
                   type: string
                 availabilityZoneSubnetType:
-                  description: The subnets to use in these zones. Default private. Immutable.
+                  description: Type of the subnets to use in the availability zones. Default private. Immutable.
                   enum:
                     - public
                     - private
@@ -75,7 +75,7 @@ spec:
                   description: Configuration of the instances. A change replaces them. It cannot be added or removed later.
                   properties:
                     additionalSecurityGroups:
-                      description: "Further security groups, by ID."
+                      description: "Additional security groups, by ID."
                       items:
                         properties:
                           filters:
@@ -101,10 +101,10 @@ spec:
                         type: object
                       type: array
                     ami:
-                      description: "The image. Default: the newest image of the Kubernetes version."
+                      description: "The AMI. Default: the newest image for the Kubernetes version."
                       properties:
                         eksLookupType:
-                          description: Family of EKS images to look up in.
+                          description: Family of EKS-optimized images in which to look up the AMI.
                           enum:
                             - AmazonLinux
                             - AmazonLinuxGPU
@@ -132,21 +132,21 @@ spec:
                       properties:
                         httpEndpoint:
                           default: enabled
-                          description: Whether the service is enabled.
+                          description: Whether the instance metadata service is enabled.
                           enum:
                             - enabled
                             - disabled
                           type: string
                         httpProtocolIpv6:
                           default: disabled
-                          description: Whether the service answers over IPv6.
+                          description: Whether the metadata service is reachable over IPv6.
                           enum:
                             - enabled
                             - disabled
                           type: string
                         httpPutResponseHopLimit:
                           default: 1
-                          description: "How many network hops an answer may take, 1 to 64."
+                          description: "Hop limit for responses of the metadata service, 1 to 64."
                           format: int64
                           maximum: 64.0
                           minimum: 1.0
@@ -160,7 +160,7 @@ spec:
                           type: string
                         instanceMetadataTags:
                           default: disabled
-                          description: Whether the service shows the instance's tags.
+                          description: Whether the metadata service exposes the instance's tags.
                           enum:
                             - enabled
                             - disabled
@@ -171,17 +171,17 @@ spec:
                       minLength: 2
                       type: string
                     name:
-                      description: "Has no effect: the launch template has the name of the group."
+                      description: "Has no effect: the launch template is named after the Auto Scaling group."
                       type: string
                     nonRootVolumes:
-                      description: Further volumes.
+                      description: Additional volumes.
                       items:
                         properties:
                           deviceName:
                             description: "Device name, such as /dev/sdb; required for disks other than the root."
                             type: string
                           encrypted:
-                            description: Whether it is encrypted.
+                            description: Whether the volume is encrypted.
                             type: boolean
                           encryptionKey:
                             description: KMS key; the account's default when absent.
@@ -207,7 +207,7 @@ spec:
                         type: object
                       type: array
                     privateDnsName:
-                      description: The form of the instances' host names.
+                      description: Hostname type and private DNS records of the instances.
                       properties:
                         enableResourceNameDnsAAAARecord:
                           description: Whether the resource name resolves to IPv6.
@@ -229,7 +229,7 @@ spec:
                           description: "Device name, such as /dev/sdb; required for disks other than the root."
                           type: string
                         encrypted:
-                          description: Whether it is encrypted.
+                          description: Whether the volume is encrypted.
                           type: boolean
                         encryptionKey:
                           description: KMS key; the account's default when absent.
@@ -268,13 +268,13 @@ spec:
                   type: object
                 capacityType:
                   default: onDemand
-                  description: Whether the instances use spare capacity. Immutable.
+                  description: Whether the instances are on-demand or spot instances. Immutable.
                   enum:
                     - onDemand
                     - spot
                   type: string
                 diskSize:
-                  description: Size of the root volume in GiB; excludes awsLaunchTemplate. Immutable.
+                  description: Size of the root volume in GiB. Cannot be set with awsLaunchTemplate. Immutable.
                   format: int32
                   minimum: 1.0
                   type: integer
@@ -283,7 +283,7 @@ spec:
                   maxLength: 63
                   type: string
                 instanceType:
-                  description: Type of the instances; excludes awsLaunchTemplate. Default t3.medium. Immutable.
+                  description: Type of the instances. Cannot be set with awsLaunchTemplate. Default t3.medium. Immutable.
                   type: string
                 labels:
                   additionalProperties:
@@ -291,7 +291,7 @@ spec:
                   description: Labels of the Nodes.
                   type: object
                 nodeRepairConfig:
-                  description: Repair of Nodes by EKS.
+                  description: Automatic Node repair by EKS.
                   properties:
                     enabled:
                       default: false
@@ -299,15 +299,15 @@ spec:
                       type: boolean
                   type: object
                 providerIDList:
-                  description: The providerIDs of the instances. The provider writes them.
+                  description: The providerIDs of the instances; set by the provider.
                   items:
                     type: string
                   type: array
                 remoteAccess:
-                  description: SSH access to the instances; excludes awsLaunchTemplate. Immutable.
+                  description: SSH access to the instances. Cannot be set with awsLaunchTemplate. Immutable.
                   properties:
                     public:
-                      description: Whether everybody may connect.
+                      description: Whether SSH is allowed from any address.
                       type: boolean
                     sourceSecurityGroups:
                       description: "Security groups that may connect, besides the cluster's and the bastion's."
@@ -320,7 +320,7 @@ spec:
                       type: string
                   type: object
                 roleAdditionalPolicies:
-                  description: ARNs of further IAM policies. With them the provider makes the role. The setting capi.aws.role-policies must list them.
+                  description: "ARNs of additional IAM policies. If set, the provider creates the role. The policies must be listed in the setting capi.aws.role-policies."
                   items:
                     type: string
                   maxItems: 20
@@ -329,16 +329,16 @@ spec:
                   description: "The existing IAM role of the nodes. Default: eks-nodegroup.cluster-api-provider-aws.sigs.k8s.io. Immutable."
                   type: string
                 scaling:
-                  description: Limits of the replicas.
+                  description: Minimum and maximum number of replicas.
                   properties:
                     maxSize:
-                      description: "The most replicas. Default: it follows the replicas."
+                      description: "Maximum number of replicas. Default: follows the MachinePool's replica count."
                       format: int32
                       maximum: 1000.0
                       minimum: 1.0
                       type: integer
                     minSize:
-                      description: The fewest replicas. Default 0.
+                      description: Minimum number of replicas. Default 0.
                       format: int32
                       maximum: 1000.0
                       minimum: 0.0
@@ -355,7 +355,7 @@ spec:
                   items:
                     properties:
                       effect:
-                        description: Effect on Pods that do not tolerate it.
+                        description: Effect on Pods that do not tolerate the taint.
                         enum:
                           - no-schedule
                           - no-execute
@@ -381,13 +381,13 @@ spec:
                   description: "How many Nodes EKS replaces at once. Default: one."
                   properties:
                     maxUnavailable:
-                      description: As a number; excludes maxUnavailablePercentage.
+                      description: Maximum number of unavailable Nodes. Cannot be set with maxUnavailablePercentage.
                       format: int32
                       maximum: 100.0
                       minimum: 1.0
                       type: integer
                     maxUnavailablePercentage:
-                      description: In percent of the Nodes.
+                      description: Maximum percentage of unavailable Nodes.
                       format: int32
                       maximum: 100.0
                       minimum: 1.0
@@ -439,7 +439,7 @@ spec:
                   description: The latest version of the launch template.
                   type: string
                 ready:
-                  description: EKS has made the node group.
+                  description: EKS has created the node group.
                   type: boolean
                 replicas:
                   description: Number of instances.

@@ -103,7 +103,7 @@ spec:
                   items:
                     properties:
                       ready:
-                        description: Azure has the resource as declared.
+                        description: The resource exists in Azure as declared.
                         type: boolean
                       resource:
                         description: The embedded resource.

@@ -49,7 +49,7 @@ spec:
                   maxItems: 64
                   type: array
                 version:
-                  description: "Kubernetes version, such as v1.33.2. It cannot go down."
+                  description: "Kubernetes version, such as v1.33.2. Downgrades are not allowed."
                   type: string
               type: object
             status:
@@ -112,17 +112,17 @@ spec:
                   format: int64
                   type: integer
                 oidcIssuerURL:
-                  description: "The issuer of the tokens of service accounts, if it is enabled."
+                  description: "URL of the OIDC issuer of ServiceAccount tokens, if enabled."
                   type: string
                 ready:
-                  description: The API server takes requests.
+                  description: The API server accepts requests.
                   type: boolean
                 resources:
                   description: The state of each entry of spec.resources.
                   items:
                     properties:
                       ready:
-                        description: Azure has the resource as declared.
+                        description: The resource exists in Azure as declared.
                         type: boolean
                       resource:
                         description: The embedded resource.
@@ -143,7 +143,7 @@ spec:
                     type: object
                   type: array
                 version:
-                  description: The Kubernetes version that runs.
+                  description: The Kubernetes version that the control plane runs.
                   type: string
               type: object
             apiVersion:

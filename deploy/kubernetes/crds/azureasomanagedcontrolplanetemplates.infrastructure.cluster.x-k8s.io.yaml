@@ -27,10 +27,10 @@ spec:
             spec:
               properties:
                 template:
-                  description: The objects made from this template.
+                  description: The objects created from this template.
                   properties:
                     metadata:
-                      description: Labels and annotations of the objects made from this template.
+                      description: Labels and annotations of the objects created from this template.
                       properties:
                         annotations:
                           additionalProperties:
@@ -53,7 +53,7 @@ spec:
                           maxItems: 64
                           type: array
                         version:
-                          description: "Kubernetes version, such as v1.33.2. It cannot go down."
+                          description: "Kubernetes version, such as v1.33.2. Downgrades are not allowed."
                           type: string
                       type: object
                   type: object

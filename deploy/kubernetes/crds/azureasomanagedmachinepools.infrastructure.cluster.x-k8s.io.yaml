@@ -39,7 +39,7 @@ spec:
             spec:
               properties:
                 providerIDList:
-                  description: The providerIDs of the nodes. The provider writes them.
+                  description: The providerIDs of the nodes. Set by the provider.
                   items:
                     type: string
                   type: array
@@ -89,7 +89,7 @@ spec:
                     type: object
                   type: array
                 ready:
-                  description: AKS has made the agent pool.
+                  description: AKS has created the agent pool.
                   type: boolean
                 replicas:
                   description: Number of nodes.
@@ -100,7 +100,7 @@ spec:
                   items:
                     properties:
                       ready:
-                        description: Azure has the resource as declared.
+                        description: The resource exists in Azure as declared.
                         type: boolean
                       resource:
                         description: The embedded resource.

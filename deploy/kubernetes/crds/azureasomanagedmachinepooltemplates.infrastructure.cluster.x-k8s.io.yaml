@@ -27,10 +27,10 @@ spec:
             spec:
               properties:
                 template:
-                  description: The objects made from this template.
+                  description: The objects created from this template.
                   properties:
                     metadata:
-                      description: Labels and annotations of the objects made from this template.
+                      description: Labels and annotations of the objects created from this template.
                       properties:
                         annotations:
                           additionalProperties:
@@ -47,7 +47,7 @@ spec:
                       description: Spec of the AzureASOManagedMachinePools.
                       properties:
                         providerIDList:
-                          description: The providerIDs of the nodes. The provider writes them.
+                          description: The providerIDs of the nodes. Set by the provider.
                           items:
                             type: string
                           type: array

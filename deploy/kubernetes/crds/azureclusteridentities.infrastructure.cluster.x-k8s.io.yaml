@@ -83,7 +83,7 @@ spec:
                       type: string
                   type: object
                 resourceID:
-                  description: "Deprecated: Azure's identifier of the user-assigned identity."
+                  description: "Deprecated: Azure resource ID of the user-assigned identity."
                   type: string
                 tenantID:
                   description: Azure tenant.

@@ -27,10 +27,10 @@ spec:
             spec:
               properties:
                 template:
-                  description: The objects made from this template.
+                  description: The objects created from this template.
                   properties:
                     metadata:
-                      description: Labels and annotations of the objects made from this template.
+                      description: Labels and annotations of the objects created from this template.
                       properties:
                         annotations:
                           additionalProperties:
@@ -49,7 +49,7 @@ spec:
                         additionalTags:
                           additionalProperties:
                             type: string
-                          description: Further tags for every Azure resource that the provider creates.
+                          description: Additional tags for every Azure resource that the provider creates.
                           type: object
                         armEndpoint:
                           description: Address of Azure Resource Manager; only with azureEnvironment AzureStackCloud.
@@ -72,10 +72,10 @@ spec:
                                   description: Whether native clients may use tunnels. Default false.
                                   type: boolean
                                 name:
-                                  description: Name of the bastion. Default the cluster's with -azure-bastion.
+                                  description: Name of the bastion. Defaults to the cluster's name plus -azure-bastion.
                                   type: string
                                 publicIP:
-                                  description: Its public address.
+                                  description: Public IP address of the bastion.
                                   properties:
                                     dnsName:
                                       description: Full DNS name.
@@ -108,7 +108,7 @@ spec:
                                     - Standard
                                   type: string
                                 subnet:
-                                  description: "Its subnet. Default AzureBastionSubnet, 10.255.255.224/27."
+                                  description: "Subnet of the bastion. Default AzureBastionSubnet, 10.255.255.224/27."
                                   properties:
                                     cidrBlocks:
                                       description: "Address ranges. Default 10.0.0.0/16 for the control plane, 10.n.0.0/16 for nodes."
@@ -116,7 +116,7 @@ spec:
                                         type: string
                                       type: array
                                     id:
-                                      description: Azure's identifier; set by the provider.
+                                      description: Azure resource ID; set by the provider.
                                       type: string
                                     name:
                                       description: Name.
@@ -125,10 +125,10 @@ spec:
                                       description: NAT gateway for outbound traffic.
                                       properties:
                                         id:
-                                          description: Azure's identifier; set by the provider.
+                                          description: Azure resource ID; set by the provider.
                                           type: string
                                         ip:
-                                          description: Its public address.
+                                          description: Public IP address of the NAT gateway.
                                           properties:
                                             dnsName:
                                               description: Full DNS name.
@@ -155,7 +155,7 @@ spec:
                                             - name
                                           type: object
                                         name:
-                                          description: Name. Default the cluster's with -node-natgw-n.
+                                          description: Name of the NAT gateway. Defaults to the cluster's name plus -node-natgw-n.
                                           type: string
                                         zones:
                                           description: Zone of the address; Azure chooses one when absent.
@@ -164,11 +164,11 @@ spec:
                                           type: array
                                       type: object
                                     privateEndpoints:
-                                      description: Azure services with an address in the subnet.
+                                      description: "Private endpoints: Azure services with an address in the subnet."
                                       items:
                                         properties:
                                           applicationSecurityGroups:
-                                            description: Its application security groups.
+                                            description: Application security groups of the endpoint.
                                             items:
                                               type: string
                                             type: array
@@ -185,7 +185,7 @@ spec:
                                             description: Name of the endpoint.
                                             type: string
                                           privateIPAddresses:
-                                            description: Its addresses.
+                                            description: Private IP addresses of the endpoint.
                                             items:
                                               type: string
                                             type: array
@@ -194,7 +194,7 @@ spec:
                                             items:
                                               properties:
                                                 groupIDs:
-                                                  description: Parts of the service that are used.
+                                                  description: Group IDs of the service's subresources to connect to.
                                                   items:
                                                     type: string
                                                   type: array
@@ -202,7 +202,7 @@ spec:
                                                   description: Name of the connection.
                                                   type: string
                                                 privateLinkServiceID:
-                                                  description: Azure's identifier of the service.
+                                                  description: Azure resource ID of the service.
                                                   type: string
                                                 requestMessage:
                                                   description: Message for the person who approves the connection.
@@ -227,26 +227,26 @@ spec:
                                         - all
                                       type: string
                                     routeTable:
-                                      description: Its route table.
+                                      description: Route table of the subnet.
                                       properties:
                                         id:
-                                          description: Azure's identifier; set by the provider.
+                                          description: Azure resource ID; set by the provider.
                                           type: string
                                         name:
-                                          description: Name. Default the cluster's with -node-routetable.
+                                          description: Name of the route table. Defaults to the cluster's name plus -node-routetable.
                                           type: string
                                       type: object
                                     securityGroup:
-                                      description: Its network security group.
+                                      description: Network security group of the subnet.
                                       properties:
                                         id:
-                                          description: Azure's identifier; set by the provider.
+                                          description: Azure resource ID; set by the provider.
                                           type: string
                                         name:
-                                          description: Name. Default the cluster's with -controlplane-nsg or -node-nsg.
+                                          description: Name of the security group. Defaults to the cluster's name plus -controlplane-nsg or -node-nsg.
                                           type: string
                                         securityRules:
-                                          description: Its rules.
+                                          description: Rules of the security group.
                                           items:
                                             properties:
                                               action:
@@ -314,7 +314,7 @@ spec:
                                           type: object
                                       type: object
                                     serviceEndpoints:
-                                      description: Azure services that the subnet reaches directly.
+                                      description: "Service endpoints: Azure services that the subnet reaches directly."
                                       items:
                                         properties:
                                           locations:
@@ -343,31 +343,31 @@ spec:
                           description: "Values of azure.json, the configuration of the cloud provider inside the cluster."
                           properties:
                             backOffs:
-                              description: Repetition of failed calls.
+                              description: Retries of failed API calls.
                               properties:
                                 cloudProviderBackoff:
-                                  description: Whether failed calls are repeated.
+                                  description: Whether failed API calls are retried.
                                   type: boolean
                                 cloudProviderBackoffDuration:
-                                  description: "First pause, in seconds."
+                                  description: "Initial retry delay, in seconds."
                                   format: int32
                                   type: integer
                                 cloudProviderBackoffExponent:
                                   anyOf:
                                     - type: integer
                                     - type: string
-                                  description: Factor by which the pause grows.
+                                  description: Factor by which the retry delay grows.
                                   pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$"
                                   x-kubernetes-int-or-string: true
                                 cloudProviderBackoffJitter:
                                   anyOf:
                                     - type: integer
                                     - type: string
-                                  description: Random variation of the pause.
+                                  description: Jitter of the retry delay.
                                   pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$"
                                   x-kubernetes-int-or-string: true
                                 cloudProviderBackoffRetries:
-                                  description: Maximum number of repetitions.
+                                  description: Maximum number of retries.
                                   format: int32
                                   type: integer
                               type: object
@@ -463,16 +463,16 @@ spec:
                               attributes:
                                 additionalProperties:
                                   type: string
-                                description: Further attributes.
+                                description: Additional attributes.
                                 type: object
                               controlPlane:
-                                description: Whether control plane Machines may run there.
+                                description: Whether control plane Machines may run in this zone.
                                 type: boolean
                             type: object
                           description: "Zones for the control plane, by name; all zones of the region when absent."
                           type: object
                         identityRef:
-                          description: The AzureClusterIdentity with which Azure is called.
+                          description: The AzureClusterIdentity used to authenticate to Azure.
                           properties:
                             apiVersion:
                               description: API version of the object.
@@ -503,7 +503,7 @@ spec:
                           description: "Virtual network, subnets and load balancers."
                           properties:
                             additionalAPIServerLBPorts:
-                              description: Further ports of the API server's load balancer.
+                              description: Additional ports of the API server's load balancer.
                               items:
                                 properties:
                                   name:
@@ -533,11 +533,11 @@ spec:
                                   description: Pool of machines behind the load balancer.
                                   properties:
                                     name:
-                                      description: Name. Default the load balancer's with -backendPool or -outboundBackendPool.
+                                      description: Name of the backend pool. Defaults to the load balancer's name plus -backendPool or -outboundBackendPool.
                                       type: string
                                   type: object
                                 frontendIPs:
-                                  description: Its addresses.
+                                  description: Frontend IP addresses of the load balancer.
                                   items:
                                     properties:
                                       name:
@@ -581,11 +581,11 @@ spec:
                                     - name
                                   x-kubernetes-list-type: map
                                 frontendIPsCount:
-                                  description: Number of addresses of an outbound load balancer. It can only grow.
+                                  description: Number of frontend IP addresses of an outbound load balancer. Cannot be decreased.
                                   format: int32
                                   type: integer
                                 id:
-                                  description: Azure's identifier; set by the provider.
+                                  description: Azure resource ID; set by the provider.
                                   type: string
                                 idleTimeoutInMinutes:
                                   description: "Minutes until an idle connection is closed, 4 to 30. Immutable."
@@ -613,11 +613,11 @@ spec:
                                   description: Pool of machines behind the load balancer.
                                   properties:
                                     name:
-                                      description: Name. Default the load balancer's with -backendPool or -outboundBackendPool.
+                                      description: Name of the backend pool. Defaults to the load balancer's name plus -backendPool or -outboundBackendPool.
                                       type: string
                                   type: object
                                 frontendIPs:
-                                  description: Its addresses.
+                                  description: Frontend IP addresses of the load balancer.
                                   items:
                                     properties:
                                       name:
@@ -661,11 +661,11 @@ spec:
                                     - name
                                   x-kubernetes-list-type: map
                                 frontendIPsCount:
-                                  description: Number of addresses of an outbound load balancer. It can only grow.
+                                  description: Number of frontend IP addresses of an outbound load balancer. Cannot be decreased.
                                   format: int32
                                   type: integer
                                 id:
-                                  description: Azure's identifier; set by the provider.
+                                  description: Azure resource ID; set by the provider.
                                   type: string
                                 idleTimeoutInMinutes:
                                   description: "Minutes until an idle connection is closed, 4 to 30. Immutable."
@@ -682,7 +682,7 @@ spec:
                                   type: string
                               type: object
                             nodeOutboundLB:
-                              description: Load balancer for outbound traffic of nodes without NAT gateway. Default with IPv6.
+                              description: Load balancer for outbound traffic of nodes without a NAT gateway. Created by default with IPv6.
                               properties:
                                 availabilityZones:
                                   description: "Zones of a private address, or of an outbound load balancer's addresses. Immutable."
@@ -693,11 +693,11 @@ spec:
                                   description: Pool of machines behind the load balancer.
                                   properties:
                                     name:
-                                      description: Name. Default the load balancer's with -backendPool or -outboundBackendPool.
+                                      description: Name of the backend pool. Defaults to the load balancer's name plus -backendPool or -outboundBackendPool.
                                       type: string
                                   type: object
                                 frontendIPs:
-                                  description: Its addresses.
+                                  description: Frontend IP addresses of the load balancer.
                                   items:
                                     properties:
                                       name:
@@ -741,11 +741,11 @@ spec:
                                     - name
                                   x-kubernetes-list-type: map
                                 frontendIPsCount:
-                                  description: Number of addresses of an outbound load balancer. It can only grow.
+                                  description: Number of frontend IP addresses of an outbound load balancer. Cannot be decreased.
                                   format: int32
                                   type: integer
                                 id:
-                                  description: Azure's identifier; set by the provider.
+                                  description: Azure resource ID; set by the provider.
                                   type: string
                                 idleTimeoutInMinutes:
                                   description: "Minutes until an idle connection is closed, 4 to 30. Immutable."
@@ -768,7 +768,7 @@ spec:
                                 - None
                               type: string
                             privateDNSZoneName:
-                              description: Name of the private DNS zone of an internal API server. Default the Cluster's with .capz.io. Immutable.
+                              description: Name of the private DNS zone of an internal API server. Defaults to the Cluster's name plus .capz.io. Immutable.
                               type: string
                             privateDNSZoneResourceGroup:
                               description: Resource group of the private DNS zone. Immutable.
@@ -783,7 +783,7 @@ spec:
                                       type: string
                                     type: array
                                   id:
-                                    description: Azure's identifier; set by the provider.
+                                    description: Azure resource ID; set by the provider.
                                     type: string
                                   name:
                                     description: Name.
@@ -792,10 +792,10 @@ spec:
                                     description: NAT gateway for outbound traffic.
                                     properties:
                                       id:
-                                        description: Azure's identifier; set by the provider.
+                                        description: Azure resource ID; set by the provider.
                                         type: string
                                       ip:
-                                        description: Its public address.
+                                        description: Public IP address of the NAT gateway.
                                         properties:
                                           dnsName:
                                             description: Full DNS name.
@@ -822,7 +822,7 @@ spec:
                                           - name
                                         type: object
                                       name:
-                                        description: Name. Default the cluster's with -node-natgw-n.
+                                        description: Name of the NAT gateway. Defaults to the cluster's name plus -node-natgw-n.
                                         type: string
                                       zones:
                                         description: Zone of the address; Azure chooses one when absent.
@@ -831,11 +831,11 @@ spec:
                                         type: array
                                     type: object
                                   privateEndpoints:
-                                    description: Azure services with an address in the subnet.
+                                    description: "Private endpoints: Azure services with an address in the subnet."
                                     items:
                                       properties:
                                         applicationSecurityGroups:
-                                          description: Its application security groups.
+                                          description: Application security groups of the endpoint.
                                           items:
                                             type: string
                                           type: array
@@ -852,7 +852,7 @@ spec:
                                           description: Name of the endpoint.
                                           type: string
                                         privateIPAddresses:
-                                          description: Its addresses.
+                                          description: Private IP addresses of the endpoint.
                                           items:
                                             type: string
                                           type: array
@@ -861,7 +861,7 @@ spec:
                                           items:
                                             properties:
                                               groupIDs:
-                                                description: Parts of the service that are used.
+                                                description: Group IDs of the service's subresources to connect to.
                                                 items:
                                                   type: string
                                                 type: array
@@ -869,7 +869,7 @@ spec:
                                                 description: Name of the connection.
                                                 type: string
                                               privateLinkServiceID:
-                                                description: Azure's identifier of the service.
+                                                description: Azure resource ID of the service.
                                                 type: string
                                               requestMessage:
                                                 description: Message for the person who approves the connection.
@@ -894,26 +894,26 @@ spec:
                                       - all
                                     type: string
                                   routeTable:
-                                    description: Its route table.
+                                    description: Route table of the subnet.
                                     properties:
                                       id:
-                                        description: Azure's identifier; set by the provider.
+                                        description: Azure resource ID; set by the provider.
                                         type: string
                                       name:
-                                        description: Name. Default the cluster's with -node-routetable.
+                                        description: Name of the route table. Defaults to the cluster's name plus -node-routetable.
                                         type: string
                                     type: object
                                   securityGroup:
-                                    description: Its network security group.
+                                    description: Network security group of the subnet.
                                     properties:
                                       id:
-                                        description: Azure's identifier; set by the provider.
+                                        description: Azure resource ID; set by the provider.
                                         type: string
                                       name:
-                                        description: Name. Default the cluster's with -controlplane-nsg or -node-nsg.
+                                        description: Name of the security group. Defaults to the cluster's name plus -controlplane-nsg or -node-nsg.
                                         type: string
                                       securityRules:
-                                        description: Its rules.
+                                        description: Rules of the security group.
                                         items:
                                           properties:
                                             action:
@@ -981,7 +981,7 @@ spec:
                                         type: object
                                     type: object
                                   serviceEndpoints:
-                                    description: Azure services that the subnet reaches directly.
+                                    description: "Service endpoints: Azure services that the subnet reaches directly."
                                     items:
                                       properties:
                                         locations:
@@ -1017,10 +1017,10 @@ spec:
                                     type: string
                                   type: array
                                 id:
-                                  description: Azure's identifier; set by the provider.
+                                  description: Azure resource ID; set by the provider.
                                   type: string
                                 name:
-                                  description: Name. Default the cluster's with -vnet. Immutable.
+                                  description: Name of the network. Defaults to the cluster's name plus -vnet. Immutable.
                                   type: string
                                 peerings:
                                   description: Peerings with other networks.
@@ -1069,7 +1069,7 @@ spec:
                                     type: object
                                   type: array
                                 resourceGroup:
-                                  description: Resource group of an existing virtual network. Default that of the cluster.
+                                  description: Resource group of an existing virtual network. Defaults to the cluster's resource group.
                                   type: string
                                 tags:
                                   additionalProperties:
@@ -1079,7 +1079,7 @@ spec:
                               type: object
                           type: object
                         resourceGroup:
-                          description: Resource group of the cluster's resources. Default the name of the cluster. Immutable.
+                          description: Resource group of the cluster's resources. Defaults to the cluster's name. Immutable.
                           type: string
                         subscriptionID:
                           description: Azure subscription. Immutable.

@@ -42,10 +42,10 @@ spec:
             spec:
               properties:
                 instanceID:
-                  description: Its number in the scale set.
+                  description: ID of the instance in the scale set.
                   type: string
                 providerID:
-                  description: The providerID of its Machine and its Node.
+                  description: The providerID of the instance's Machine and Node.
                   type: string
               required:
                 - providerID
@@ -53,19 +53,19 @@ spec:
             status:
               properties:
                 instanceName:
-                  description: Its host name.
+                  description: Hostname of the instance.
                   type: string
                 latestModelApplied:
-                  description: It is up to date. A renewed join token does not change this.
+                  description: Whether the instance is up to date. Renewing the join token does not affect this.
                   type: boolean
                 provisioningState:
                   description: Azure's provisioning state of the instance.
                   type: string
                 ready:
-                  description: Azure has provisioned it. Its Machine tells whether the Node is ready.
+                  description: Azure has provisioned the instance. Its Machine shows whether the Node is ready.
                   type: boolean
                 version:
-                  description: Kubernetes version that it was started for.
+                  description: Kubernetes version that the instance was created with.
                   type: string
               type: object
             apiVersion:

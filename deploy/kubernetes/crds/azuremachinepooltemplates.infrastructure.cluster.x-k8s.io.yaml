@@ -27,10 +27,10 @@ spec:
             spec:
               properties:
                 template:
-                  description: The objects made from this template.
+                  description: The objects created from this template.
                   properties:
                     metadata:
-                      description: Labels and annotations of the objects made from this template.
+                      description: Labels and annotations of the objects created from this template.
                       properties:
                         annotations:
                           additionalProperties:
@@ -49,17 +49,17 @@ spec:
                         additionalTags:
                           additionalProperties:
                             type: string
-                          description: "Tags of the scale set, beside those of the AzureCluster."
+                          description: "Tags of the scale set, in addition to those of the AzureCluster."
                           type: object
                         identity:
-                          description: The kind of the instances' identity.
+                          description: Type of managed identity of the instances.
                           enum:
                             - None
                             - SystemAssigned
                             - UserAssigned
                           type: string
                         location:
-                          description: The region; it must be that of the AzureCluster.
+                          description: Azure region; must match that of the AzureCluster.
                           type: string
                         orchestrationMode:
                           description: How Azure manages the instances. Flexible is not supported.
@@ -74,10 +74,10 @@ spec:
                           minimum: 1.0
                           type: integer
                         providerID:
-                          description: Identifier of the scale set. The provider writes it.
+                          description: Identifier of the scale set. Set by the provider.
                           type: string
                         providerIDList:
-                          description: The providerIDs of the instances. The provider writes them.
+                          description: The providerIDs of the instances. Set by the provider.
                           items:
                             type: string
                           type: array
@@ -91,7 +91,7 @@ spec:
                               description: The limits of a rollout.
                               properties:
                                 deletePolicy:
-                                  description: Which instances go first. Only Oldest is supported.
+                                  description: Which instances are deleted first. Only Oldest is supported.
                                   enum:
                                     - Random
                                     - Newest
@@ -101,13 +101,13 @@ spec:
                                   anyOf:
                                     - type: integer
                                     - type: string
-                                  description: "Instances that a rollout may add: a number or a percentage; 1."
+                                  description: "Extra instances that a rollout may add: a number or a percentage. Default 1."
                                   x-kubernetes-int-or-string: true
                                 maxUnavailable:
                                   anyOf:
                                     - type: integer
                                     - type: string
-                                  description: "Replicas that may be unavailable: a number or a percentage; 0."
+                                  description: "Replicas that may be unavailable: a number or a percentage. Default 0."
                                   x-kubernetes-int-or-string: true
                               type: object
                             type:
@@ -117,7 +117,7 @@ spec:
                               type: string
                           type: object
                         systemAssignedIdentityRole:
-                          description: "Role of the scale set's own identity, if identity is SystemAssigned."
+                          description: "Role of the scale set's managed identity, if identity is SystemAssigned."
                           properties:
                             definitionID:
                               description: The role. Default Contributor.
@@ -126,11 +126,11 @@ spec:
                               description: "Name of the assignment, a UUID."
                               type: string
                             scope:
-                              description: Scope of the role. Default the subscription.
+                              description: Scope of the role assignment. Defaults to the subscription.
                               type: string
                           type: object
                         template:
-                          description: The settings of the instances. A change replaces them.
+                          description: Settings of the instances. Changing them replaces the instances.
                           properties:
                             acceleratedNetworking:
                               description: "Deprecated: use networkInterfaces."
@@ -143,7 +143,7 @@ spec:
                                   type: boolean
                               type: object
                             dataDisks:
-                              description: Further disks of each instance.
+                              description: Additional disks of each instance.
                               items:
                                 properties:
                                   cachingType:
@@ -193,7 +193,7 @@ spec:
                                         type: string
                                     type: object
                                   nameSuffix:
-                                    description: Suffix of the disk's name after the machine's name.
+                                    description: Suffix that is appended to the machine's name to form the disk's name.
                                     type: string
                                 required:
                                   - diskSizeGB
@@ -201,7 +201,7 @@ spec:
                                 type: object
                               type: array
                             diagnostics:
-                              description: Where Azure keeps the serial log.
+                              description: Where Azure stores the serial console log.
                               properties:
                                 boot:
                                   description: Boot diagnostics.
@@ -229,10 +229,10 @@ spec:
                                   type: object
                               type: object
                             disableVMBootstrapExtension:
-                              description: "Without effect: the provider never installs that extension."
+                              description: "Has no effect: the provider never installs the VM bootstrap extension."
                               type: boolean
                             image:
-                              description: The image; upstream's for the MachinePool's version when absent.
+                              description: VM image; the upstream reference image for the MachinePool's version when absent.
                               properties:
                                 computeGallery:
                                   description: An image of a compute gallery.
@@ -281,7 +281,7 @@ spec:
                                     - version
                                   type: object
                                 id:
-                                  description: Azure's identifier of a managed image.
+                                  description: Azure resource ID of a managed image.
                                   type: string
                                 marketplace:
                                   description: An image of the marketplace.
@@ -353,7 +353,7 @@ spec:
                                   type: object
                               type: object
                             networkInterfaces:
-                              description: "The network interfaces of each instance, the main one first."
+                              description: "The network interfaces of each instance, the primary one first."
                               items:
                                 properties:
                                   acceleratedNetworking:
@@ -379,7 +379,7 @@ spec:
                                     - ReadWrite
                                   type: string
                                 diffDiskSettings:
-                                  description: "If set, the disk is an ephemeral one on the host."
+                                  description: "If set, the OS disk is ephemeral and is stored on the VM's physical host."
                                   properties:
                                     option:
                                       description: Only Local.
@@ -387,7 +387,7 @@ spec:
                                         - Local
                                       type: string
                                     placement:
-                                      description: Place of the disk on the host.
+                                      description: Placement of the ephemeral disk on the physical host.
                                       enum:
                                         - CacheDisk
                                         - NvmeDisk
@@ -442,7 +442,7 @@ spec:
                               description: Encryption and trusted launch.
                               properties:
                                 encryptionAtHost:
-                                  description: Whether the host encrypts its disks.
+                                  description: Whether encryption at host is enabled.
                                   type: boolean
                                 securityType:
                                   description: "Security type of the machine, such as TrustedLaunch."
@@ -451,7 +451,7 @@ spec:
                                     - TrustedLaunch
                                   type: string
                                 uefiSettings:
-                                  description: Checks of the firmware.
+                                  description: "UEFI settings: secure boot and virtual TPM."
                                   properties:
                                     secureBootEnabled:
                                       description: Whether secure boot is enabled.
@@ -462,7 +462,7 @@ spec:
                                   type: object
                               type: object
                             spotVMOptions:
-                              description: Makes the instances spot instances.
+                              description: Runs the instances as Spot VMs.
                               properties:
                                 evictionPolicy:
                                   description: What happens to an evicted machine.
@@ -474,7 +474,7 @@ spec:
                                   anyOf:
                                     - type: integer
                                     - type: string
-                                  description: Highest price per hour in US dollars; the usual price when absent.
+                                  description: Maximum price per hour in US dollars; the on-demand price when absent.
                                   pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$"
                                   x-kubernetes-int-or-string: true
                               type: object
@@ -485,7 +485,7 @@ spec:
                               description: "Deprecated: use networkInterfaces."
                               type: string
                             terminateNotificationTimeout:
-                              description: Minutes for which Azure announces the end of an instance.
+                              description: Minutes of advance notice that Azure gives before it terminates an instance.
                               format: int32
                               maximum: 15.0
                               minimum: 5.0
@@ -502,14 +502,14 @@ spec:
                           items:
                             properties:
                               providerID:
-                                description: "Azure's identifier of the identity, with the prefix azure://."
+                                description: "Azure resource ID of the identity, with the prefix azure://."
                                 type: string
                             required:
                               - providerID
                             type: object
                           type: array
                         zoneBalance:
-                          description: Whether Azure rather starts no instance than unbalance the zones.
+                          description: "Whether zones must stay strictly balanced, even if Azure then cannot start an instance."
                           type: boolean
                       required:
                         - location

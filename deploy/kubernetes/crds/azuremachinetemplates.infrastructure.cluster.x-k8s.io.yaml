@@ -27,10 +27,10 @@ spec:
             spec:
               properties:
                 template:
-                  description: The objects made from this template.
+                  description: The objects created from this template.
                   properties:
                     metadata:
-                      description: Labels and annotations of the objects made from this template.
+                      description: Labels and annotations of the objects created from this template.
                       properties:
                         annotations:
                           additionalProperties:
@@ -59,7 +59,7 @@ spec:
                         additionalTags:
                           additionalProperties:
                             type: string
-                          description: Further tags for the machine's resources.
+                          description: Additional tags for the machine's resources.
                           type: object
                         allocatePublicIP:
                           description: Whether the machine gets a public address.
@@ -68,7 +68,7 @@ spec:
                           description: Capacity reservation group of the machine.
                           type: string
                         dataDisks:
-                          description: Further disks.
+                          description: Additional disks.
                           items:
                             properties:
                               cachingType:
@@ -118,7 +118,7 @@ spec:
                                     type: string
                                 type: object
                               nameSuffix:
-                                description: Suffix of the disk's name after the machine's name.
+                                description: Suffix that is appended to the machine's name to form the disk's name.
                                 type: string
                             required:
                               - diskSizeGB
@@ -160,7 +160,7 @@ spec:
                           description: Whether extensions are disabled. Default false.
                           type: boolean
                         disableVMBootstrapExtension:
-                          description: Whether to omit the extension that reports the bootstrap. Default false.
+                          description: Whether to omit the VM extension that reports the bootstrap result. Default false.
                           type: boolean
                         dnsServers:
                           description: DNS servers of the machine.
@@ -230,7 +230,7 @@ spec:
                                 - version
                               type: object
                             id:
-                              description: Azure's identifier of a managed image.
+                              description: Azure resource ID of a managed image.
                               type: string
                             marketplace:
                               description: An image of the marketplace.
@@ -328,7 +328,7 @@ spec:
                                 - ReadWrite
                               type: string
                             diffDiskSettings:
-                              description: "If set, the disk is an ephemeral one on the host."
+                              description: "If set, the OS disk is ephemeral and is stored on the VM's physical host."
                               properties:
                                 option:
                                   description: Only Local.
@@ -336,7 +336,7 @@ spec:
                                     - Local
                                   type: string
                                 placement:
-                                  description: Place of the disk on the host.
+                                  description: Placement of the ephemeral disk on the physical host.
                                   enum:
                                     - CacheDisk
                                     - NvmeDisk
@@ -397,7 +397,7 @@ spec:
                           description: Encryption at the host and trusted launch.
                           properties:
                             encryptionAtHost:
-                              description: Whether the host encrypts its disks.
+                              description: Whether encryption at host is enabled.
                               type: boolean
                             securityType:
                               description: "Security type of the machine, such as TrustedLaunch."
@@ -406,7 +406,7 @@ spec:
                                 - TrustedLaunch
                               type: string
                             uefiSettings:
-                              description: Checks of the firmware.
+                              description: "UEFI settings: secure boot and virtual TPM."
                               properties:
                                 secureBootEnabled:
                                   description: Whether secure boot is enabled.
@@ -429,7 +429,7 @@ spec:
                               anyOf:
                                 - type: integer
                                 - type: string
-                              description: Highest price per hour in US dollars; the usual price when absent.
+                              description: Maximum price per hour in US dollars; the on-demand price when absent.
                               pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$"
                               x-kubernetes-int-or-string: true
                           type: object
@@ -440,7 +440,7 @@ spec:
                           description: "Deprecated: use networkInterfaces."
                           type: string
                         systemAssignedIdentityRole:
-                          description: Role of the machine's own identity.
+                          description: Role of the machine's system-assigned identity.
                           properties:
                             definitionID:
                               description: The role. Default Contributor.
@@ -449,7 +449,7 @@ spec:
                               description: "Name of the assignment, a UUID."
                               type: string
                             scope:
-                              description: Scope of the role. Default the subscription.
+                              description: Scope of the role assignment. Defaults to the subscription.
                               type: string
                           type: object
                         userAssignedIdentities:
@@ -457,7 +457,7 @@ spec:
                           items:
                             properties:
                               providerID:
-                                description: "Azure's identifier of the identity, with the prefix azure://."
+                                description: "Azure resource ID of the identity, with the prefix azure://."
                                 type: string
                             required:
                               - providerID

@@ -29,10 +29,10 @@ spec:
             spec:
               properties:
                 template:
-                  description: The objects made from this template.
+                  description: The objects created from this template.
                   properties:
                     metadata:
-                      description: Labels and annotations of the objects made from this template.
+                      description: Labels and annotations of the objects created from this template.
                       properties:
                         annotations:
                           additionalProperties:

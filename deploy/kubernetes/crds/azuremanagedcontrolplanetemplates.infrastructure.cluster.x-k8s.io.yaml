@@ -29,10 +29,10 @@ spec:
             spec:
               properties:
                 template:
-                  description: The objects made from this template.
+                  description: The objects created from this template.
                   properties:
                     metadata:
-                      description: Labels and annotations of the objects made from this template.
+                      description: Labels and annotations of the objects created from this template.
                       properties:
                         annotations:
                           additionalProperties:
@@ -49,7 +49,7 @@ spec:
                       description: Spec of the AzureManagedControlPlanes.
                       properties:
                         aadProfile:
-                          description: Login with Microsoft Entra ID. It cannot be removed.
+                          description: Authentication with Microsoft Entra ID. Cannot be removed once set.
                           properties:
                             adminGroupObjectIDs:
                               description: Groups whose members administer the cluster.
@@ -57,7 +57,7 @@ spec:
                                 type: string
                               type: array
                             managed:
-                              description: "AKS manages the login, and Azure's roles apply in the cluster."
+                              description: "Enables AKS-managed Entra ID authentication, with Azure RBAC in the cluster."
                               type: boolean
                           required:
                             - adminGroupObjectIDs
@@ -66,7 +66,7 @@ spec:
                         additionalTags:
                           additionalProperties:
                             type: string
-                          description: "Further tags for the cluster, and for a group or network that the provider makes."
+                          description: "Additional tags for the cluster, and for a resource group or network that the provider creates."
                           type: object
                         addonProfiles:
                           description: "Add-ons that AKS runs. An entry can be disabled, but not removed."
@@ -81,7 +81,7 @@ spec:
                                 description: Whether the add-on runs.
                                 type: boolean
                               name:
-                                description: "AKS' name of the add-on, such as azurepolicy."
+                                description: "Name of the AKS add-on, such as azurepolicy."
                                 type: string
                             required:
                               - enabled
@@ -92,7 +92,7 @@ spec:
                           description: Limits the networks that reach the API server.
                           properties:
                             authorizedIPRanges:
-                              description: Ranges that may call a public API server; all when absent.
+                              description: IP ranges allowed to access a public API server; all when absent.
                               items:
                                 type: string
                               type: array
@@ -100,10 +100,10 @@ spec:
                               description: Gives the API server only a private address. Immutable.
                               type: boolean
                             enablePrivateClusterPublicFQDN:
-                              description: Gives the private address a public name too. Immutable.
+                              description: Also creates a public FQDN for the private API server. Immutable.
                               type: boolean
                             privateDNSZone:
-                              description: "System, None or the resource ID of your zone. Immutable."
+                              description: "System, None or the resource ID of your private DNS zone. Immutable."
                               type: string
                           type: object
                         asoManagedClusterPatches:
@@ -112,10 +112,10 @@ spec:
                             type: string
                           type: array
                         autoUpgradeProfile:
-                          description: Upgrades that AKS starts by itself.
+                          description: Automatic upgrades by AKS.
                           properties:
                             upgradeChannel:
-                              description: Versions that AKS follows. Set none to stop it.
+                              description: Channel for automatic upgrades by AKS. Set none to disable them.
                               enum:
                                 - node-image
                                 - none
@@ -125,7 +125,7 @@ spec:
                               type: string
                           type: object
                         autoscalerProfile:
-                          description: Settings of the autoscaler for all pools with scaling.
+                          description: Cluster autoscaler settings for all pools that set scaling.
                           properties:
                             balanceSimilarNodeGroups:
                               default: "false"
@@ -136,7 +136,7 @@ spec:
                               type: string
                             expander:
                               default: random
-                              description: Rule that chooses the pool to grow.
+                              description: Strategy for choosing the pool to scale up.
                               enum:
                                 - least-waste
                                 - most-pods
@@ -145,66 +145,66 @@ spec:
                               type: string
                             maxEmptyBulkDelete:
                               default: "10"
-                              description: Most empty nodes that go at once.
+                              description: Maximum number of empty nodes that are deleted at the same time.
                               pattern: "^[0-9]+$"
                               type: string
                             maxGracefulTerminationSec:
                               default: "600"
-                              description: Seconds that Pods get to end.
+                              description: Maximum seconds to wait for Pods to terminate.
                               pattern: "^[0-9]+$"
                               type: string
                             maxNodeProvisionTime:
                               default: 15m
-                              description: Time that a new node gets to join.
+                              description: Maximum time to wait for a new node to join.
                               pattern: "^[0-9]+m$"
                               type: string
                             maxTotalUnreadyPercentage:
                               default: "45"
-                              description: Share of unready nodes above which scaling stops.
+                              description: Percentage of unready nodes above which autoscaling stops.
                               pattern: "^(100|[0-9]{1,2})$"
                               type: string
                             newPodScaleUpDelay:
                               default: 0s
-                              description: Age from which a pending Pod counts.
+                              description: Minimum age of a pending Pod before it triggers a scale-up.
                               format: duration
                               type: string
                             okTotalUnreadyCount:
                               default: "3"
-                              description: Number of unready nodes that never stops scaling.
+                              description: Number of unready nodes that is tolerated regardless of their percentage.
                               pattern: "^[0-9]+$"
                               type: string
                             scaleDownDelayAfterAdd:
                               default: 10m
-                              description: Pause of removals after a node came.
+                              description: How long scale-down pauses after a node is added.
                               pattern: "^[0-9]+m$"
                               type: string
                             scaleDownDelayAfterDelete:
                               default: 10s
-                              description: Pause of removals after a node went.
+                              description: How long scale-down pauses after a node is deleted.
                               pattern: "^[0-9]+s$"
                               type: string
                             scaleDownDelayAfterFailure:
                               default: 3m
-                              description: Pause of removals after a removal failed.
+                              description: How long scale-down pauses after a failed scale-down.
                               pattern: "^[0-9]+m$"
                               type: string
                             scaleDownUnneededTime:
                               default: 10m
-                              description: Time for which a spare node stays.
+                              description: How long a node must be unneeded before it is removed.
                               pattern: "^[0-9]+m$"
                               type: string
                             scaleDownUnreadyTime:
                               default: 20m
-                              description: "Time for which a spare, unready node stays."
+                              description: How long an unready node must be unneeded before it is removed.
                               pattern: "^[0-9]+m$"
                               type: string
                             scaleDownUtilizationThreshold:
                               default: "0.5"
-                              description: "Requested share of a node, 0 to 1, below which it may go."
+                              description: "Ratio of requests to capacity, 0 to 1, below which a node can be removed."
                               type: string
                             scanInterval:
                               default: 10s
-                              description: Time between two decisions.
+                              description: Interval between scaling evaluations.
                               pattern: "^[0-9]+s$"
                               type: string
                             skipNodesWithLocalStorage:
@@ -230,7 +230,7 @@ spec:
                             - AzureUSGovernmentCloud
                           type: string
                         controlPlaneEndpoint:
-                          description: Address of the API server. The provider writes it.
+                          description: Address of the API server. Set by the provider.
                           properties:
                             host:
                               description: Host name or address of the API server; empty until known.
@@ -241,25 +241,25 @@ spec:
                               type: integer
                           type: object
                         disableLocalAccounts:
-                          description: Allows only logins with Entra ID. Immutable once set.
+                          description: "Disables local accounts, allowing only Entra ID authentication. Immutable once set."
                           type: boolean
                         dnsPrefix:
-                          description: Start of the API server's host name. Default the object's name. Immutable.
+                          description: Prefix of the API server's hostname. Defaults to the object's name. Immutable.
                           pattern: "^[a-zA-Z0-9][a-zA-Z0-9-]{0,52}[a-zA-Z0-9]$"
                           type: string
                         dnsServiceIP:
-                          description: Address of the DNS Service; that of the Services' range which ends in .10 when absent. Immutable.
+                          description: "IP address of the DNS Service; when absent, the address in the Service CIDR that ends in .10. Immutable."
                           type: string
                         enablePreviewFeatures:
                           default: false
                           description: Only false is supported.
                           type: boolean
                         extensions:
-                          description: "Not supported: cluster extensions of Azure."
+                          description: "Not supported: AKS cluster extensions."
                           items:
                             properties:
                               aksAssignedIdentityType:
-                                description: Type of the identity that AKS gives it.
+                                description: Type of the identity that AKS assigns to the extension.
                                 type: string
                               autoUpgradeMinorVersion:
                                 description: Whether Azure installs new minor versions.
@@ -267,13 +267,13 @@ spec:
                               configurationSettings:
                                 additionalProperties:
                                   type: string
-                                description: Its settings.
+                                description: Settings of the extension.
                                 type: object
                               extensionType:
                                 description: Type of the extension.
                                 type: string
                               identity:
-                                description: Type of its own identity.
+                                description: Type of the extension's own identity.
                                 type: string
                               name:
                                 description: Name of the extension.
@@ -281,15 +281,15 @@ spec:
                               plan:
                                 additionalProperties:
                                   type: string
-                                description: Its offer in the marketplace.
+                                description: Marketplace plan of the extension.
                                 type: object
                               releaseTrain:
-                                description: Source of new versions.
+                                description: Release train of the extension.
                                 type: string
                               scope:
                                 additionalProperties:
                                   type: string
-                                description: Its namespaces.
+                                description: Namespace scope of the extension.
                                 type: object
                               version:
                                 description: Version of the extension.
@@ -297,7 +297,7 @@ spec:
                             type: object
                           type: array
                         fleetsMember:
-                          description: "Not supported: membership in a fleet of Azure."
+                          description: "Not supported: membership in an Azure Kubernetes fleet."
                           properties:
                             group:
                               description: Update group of the member.
@@ -313,7 +313,7 @@ spec:
                               type: string
                           type: object
                         httpProxyConfig:
-                          description: The nodes' proxy. Immutable.
+                          description: HTTP proxy settings of the nodes. Immutable.
                           properties:
                             httpProxy:
                               description: URL of the proxy for HTTP.
@@ -322,12 +322,12 @@ spec:
                               description: URL of the proxy for HTTPS.
                               type: string
                             noProxy:
-                              description: Hosts and ranges that nodes call directly.
+                              description: Hosts and IP ranges that nodes reach without the proxy.
                               items:
                                 type: string
                               type: array
                             trustedCa:
-                              description: "Certificate of the proxy's authority, in base64."
+                              description: "CA certificate of the proxy, in base64."
                               type: string
                           type: object
                         identity:
@@ -335,7 +335,7 @@ spec:
                           properties:
                             type:
                               default: SystemAssigned
-                              description: "Whether AKS makes the identity, or you name it."
+                              description: Whether AKS creates the identity (SystemAssigned) or you supply it (UserAssigned).
                               enum:
                                 - SystemAssigned
                                 - UserAssigned
@@ -345,7 +345,7 @@ spec:
                               type: string
                           type: object
                         identityRef:
-                          description: The AzureClusterIdentity with which Azure is called.
+                          description: The AzureClusterIdentity used to authenticate to Azure.
                           properties:
                             apiVersion:
                               description: API version of the object.
@@ -376,37 +376,37 @@ spec:
                           description: Outbound addresses and ports of the load balancer.
                           properties:
                             allocatedOutboundPorts:
-                              description: Outbound ports of each node; with 0 Azure chooses.
+                              description: Outbound ports allocated to each node; 0 lets Azure choose.
                               format: int32
                               maximum: 64000.0
                               minimum: 0.0
                               type: integer
                             idleTimeoutInMinutes:
-                              description: Minutes after which a silent connection ends.
+                              description: Minutes until an idle connection is closed.
                               format: int32
                               maximum: 120.0
                               minimum: 4.0
                               type: integer
                             managedOutboundIPs:
-                              description: Number of outbound addresses that AKS makes.
+                              description: Number of outbound IP addresses that AKS creates.
                               format: int32
                               maximum: 100.0
                               minimum: 1.0
                               type: integer
                             outboundIPPrefixes:
-                              description: Resource IDs of your own public ranges.
+                              description: Resource IDs of your own public IP prefixes.
                               items:
                                 type: string
                               type: array
                             outboundIPs:
-                              description: Resource IDs of your own public addresses.
+                              description: Resource IDs of your own public IP addresses.
                               items:
                                 type: string
                               type: array
                           type: object
                         loadBalancerSKU:
                           default: Standard
-                          description: Class of the load balancer. Immutable.
+                          description: SKU of the load balancer. Immutable.
                           enum:
                             - Basic
                             - Standard
@@ -420,44 +420,44 @@ spec:
                           description: "Must be empty: the control plane has no Machines."
                           type: object
                         networkDataplane:
-                          description: Program that forwards packets. Immutable.
+                          description: Network data plane that forwards packets. Immutable.
                           enum:
                             - azure
                             - cilium
                           type: string
                         networkPlugin:
                           default: azure
-                          description: Plugin that connects the Pods. Immutable.
+                          description: CNI plugin of the cluster. Immutable.
                           enum:
                             - azure
                             - kubenet
                             - none
                           type: string
                         networkPluginMode:
-                          description: "With overlay, Pods take no addresses of the subnet."
+                          description: "With overlay, Pods do not use IP addresses from the subnet."
                           enum:
                             - overlay
                           type: string
                         networkPolicy:
-                          description: Program that enforces NetworkPolicies. Immutable.
+                          description: Engine that enforces NetworkPolicies. Immutable.
                           enum:
                             - azure
                             - calico
                             - cilium
                           type: string
                         nodeResourceGroupName:
-                          description: Resource group that AKS makes for nodes. Default MC_GROUP_NAME_LOCATION. Immutable.
+                          description: Resource group that AKS creates for nodes. Default MC_GROUP_NAME_LOCATION. Immutable.
                           type: string
                         oidcIssuerProfile:
-                          description: Publishes the keys that sign the tokens of ServiceAccounts.
+                          description: OIDC issuer that publishes the public keys for ServiceAccount tokens.
                           properties:
                             enabled:
                               default: false
-                              description: "Switches the issuer on, for good."
+                              description: Enables the OIDC issuer. It cannot be disabled afterward.
                               type: boolean
                           type: object
                         outboundType:
-                          description: The nodes' way to the internet. Immutable.
+                          description: How outbound traffic from the nodes is routed. Immutable.
                           enum:
                             - loadBalancer
                             - managedNATGateway
@@ -465,13 +465,13 @@ spec:
                             - userDefinedRouting
                           type: string
                         resourceGroupName:
-                          description: Resource group of the cluster. Default the Cluster's name from the label. Immutable.
+                          description: Resource group of the cluster. Defaults to the value of the cluster name label. Immutable.
                           type: string
                         securityProfile:
                           description: "Security features. A feature can be disabled, but not removed."
                           properties:
                             azureKeyVaultKms:
-                              description: Encrypts Secrets with your key. It needs an identity of the type UserAssigned.
+                              description: Encrypts Secrets with your key. Requires an identity of type UserAssigned.
                               properties:
                                 enabled:
                                   description: Whether Secrets are encrypted with the key.
@@ -481,13 +481,13 @@ spec:
                                   type: string
                                 keyVaultNetworkAccess:
                                   default: Public
-                                  description: The network over which AKS reaches the vault.
+                                  description: Whether AKS reaches the key vault over a public or a private network.
                                   enum:
                                     - Public
                                     - Private
                                   type: string
                                 keyVaultResourceID:
-                                  description: Resource ID of the vault; only with Private.
+                                  description: Resource ID of the key vault; only if keyVaultNetworkAccess is Private.
                                   type: string
                               required:
                                 - enabled
@@ -497,13 +497,13 @@ spec:
                               description: Microsoft Defender.
                               properties:
                                 logAnalyticsWorkspaceResourceID:
-                                  description: Resource ID of the workspace that gets the findings.
+                                  description: Resource ID of the Log Analytics workspace that receives Defender's findings.
                                   type: string
                                 securityMonitoring:
-                                  description: Detection of threats.
+                                  description: Threat detection.
                                   properties:
                                     enabled:
-                                      description: Whether the feature is on.
+                                      description: Whether the feature is enabled.
                                       type: boolean
                                   required:
                                     - enabled
@@ -516,10 +516,10 @@ spec:
                               description: Removes unused images from nodes.
                               properties:
                                 enabled:
-                                  description: Whether the cleaner runs.
+                                  description: Whether the image cleaner is enabled.
                                   type: boolean
                                 intervalHours:
-                                  description: Hours between two runs.
+                                  description: Hours between runs of the image cleaner.
                                   format: int32
                                   maximum: 2160.0
                                   minimum: 24.0
@@ -528,10 +528,10 @@ spec:
                                 - enabled
                               type: object
                             workloadIdentity:
-                              description: Lets Pods log in to Azure. It needs oidcIssuerProfile.
+                              description: Lets Pods authenticate to Azure. Requires oidcIssuerProfile.
                               properties:
                                 enabled:
-                                  description: Whether the feature is on.
+                                  description: Whether the feature is enabled.
                                   type: boolean
                               required:
                                 - enabled
@@ -542,7 +542,7 @@ spec:
                           properties:
                             tier:
                               default: Free
-                              description: The tier. Paid is an old name of Standard.
+                              description: The pricing tier. Paid is the former name of Standard.
                               enum:
                                 - Free
                                 - Paid
@@ -556,35 +556,35 @@ spec:
                           description: Azure subscription. Immutable.
                           type: string
                         version:
-                          description: "Kubernetes version, such as v1.33.1. It cannot fall."
+                          description: "Kubernetes version, such as v1.33.1. Downgrades are not allowed."
                           type: string
                         virtualNetwork:
-                          description: Network of the nodes. The provider makes it unless it exists.
+                          description: Virtual network of the nodes. The provider creates it if it does not exist.
                           properties:
                             cidrBlock:
-                              description: "Range of a new network. Default 10.0.0.0/8, with overlay 10.224.0.0/12. Immutable."
+                              description: "CIDR block of a new network. Default 10.0.0.0/8, with overlay 10.224.0.0/12. Immutable."
                               type: string
                             name:
-                              description: Name of the network. Default the object's name. Immutable.
+                              description: Name of the network. Defaults to the object's name. Immutable.
                               type: string
                             resourceGroup:
-                              description: Resource group of the network. Default that of the cluster. Immutable.
+                              description: Resource group of the network. Defaults to the cluster's resource group. Immutable.
                               type: string
                             subnet:
-                              description: Subnet of the pools that name no other.
+                              description: Default subnet for pools that do not specify one.
                               properties:
                                 cidrBlock:
-                                  description: "Range of a new subnet. Default 10.240.0.0/16, with overlay 10.224.0.0/16. Immutable."
+                                  description: "CIDR block of a new subnet. Default 10.240.0.0/16, with overlay 10.224.0.0/16. Immutable."
                                   type: string
                                 name:
-                                  description: Name of the subnet. Default the object's name. Immutable.
+                                  description: Name of the subnet. Defaults to the object's name. Immutable.
                                   type: string
                                 privateEndpoints:
-                                  description: "Not supported: Azure services with an address in the subnet."
+                                  description: "Not supported: private endpoints in the subnet."
                                   items:
                                     properties:
                                       applicationSecurityGroups:
-                                        description: Its application security groups.
+                                        description: Application security groups of the endpoint.
                                         items:
                                           type: string
                                         type: array
@@ -601,7 +601,7 @@ spec:
                                         description: Name of the endpoint.
                                         type: string
                                       privateIPAddresses:
-                                        description: Its addresses.
+                                        description: Private IP addresses of the endpoint.
                                         items:
                                           type: string
                                         type: array
@@ -610,7 +610,7 @@ spec:
                                         items:
                                           properties:
                                             groupIDs:
-                                              description: Parts of the service that are used.
+                                              description: Group IDs of the service's subresources to connect to.
                                               items:
                                                 type: string
                                               type: array
@@ -618,7 +618,7 @@ spec:
                                               description: Name of the connection.
                                               type: string
                                             privateLinkServiceID:
-                                              description: Azure's identifier of the service.
+                                              description: Azure resource ID of the service.
                                               type: string
                                             requestMessage:
                                               description: Message for the person who approves the connection.
@@ -631,7 +631,7 @@ spec:
                                     type: object
                                   type: array
                                 serviceEndpoints:
-                                  description: Azure services that a subnet of the provider reaches directly.
+                                  description: "Service endpoints of the subnet, if the provider creates it."
                                   items:
                                     properties:
                                       locations:

@@ -29,10 +29,10 @@ spec:
             spec:
               properties:
                 template:
-                  description: The objects made from this template.
+                  description: The objects created from this template.
                   properties:
                     metadata:
-                      description: Labels and annotations of the objects made from this template.
+                      description: Labels and annotations of the objects created from this template.
                       properties:
                         annotations:
                           additionalProperties:
@@ -79,49 +79,49 @@ spec:
                           description: Settings of the kubelet. Immutable.
                           properties:
                             allowedUnsafeSysctls:
-                              description: "Further kernel settings that Pods may change, such as net.*."
+                              description: "Unsafe sysctls that Pods may set, such as net.*."
                               items:
                                 type: string
                               type: array
                             containerLogMaxFiles:
-                              description: Most log files of a container.
+                              description: Maximum number of log files per container.
                               format: int32
                               minimum: 2.0
                               type: integer
                             containerLogMaxSizeMB:
-                              description: Size at which a new log file begins.
+                              description: Size at which a container log file is rotated.
                               format: int32
                               type: integer
                             cpuCfsQuota:
                               description: Enforces the CPU limits of containers.
                               type: boolean
                             cpuCfsQuotaPeriod:
-                              description: "Period of those limits in milliseconds, such as 100ms."
+                              description: "CPU CFS quota period in milliseconds, such as 100ms."
                               pattern: "^[0-9.]+ms$"
                               type: string
                             cpuManagerPolicy:
-                              description: "With static, containers can get cores of their own."
+                              description: "CPU manager policy. With static, containers can get exclusive cores."
                               enum:
                                 - none
                                 - static
                               type: string
                             failSwapOn:
-                              description: The kubelet refuses to start on a node with swap.
+                              description: Whether the kubelet fails to start on a node with swap enabled.
                               type: boolean
                             imageGcHighThreshold:
-                              description: Percentage of the disk at which the removal of images begins.
+                              description: "Disk usage, in percent, at which image garbage collection starts."
                               format: int32
                               maximum: 100.0
                               minimum: 0.0
                               type: integer
                             imageGcLowThreshold:
-                              description: Percentage of the disk at which the removal of images ends.
+                              description: "Disk usage, in percent, at which image garbage collection stops."
                               format: int32
                               maximum: 100.0
                               minimum: 0.0
                               type: integer
                             podMaxPids:
-                              description: Most processes in a Pod; -1 means no limit.
+                              description: Maximum number of processes per Pod; -1 means no limit.
                               format: int32
                               minimum: -1.0
                               type: integer
@@ -144,7 +144,7 @@ spec:
                           description: Settings of Linux. Immutable.
                           properties:
                             swapFileSizeMB:
-                              description: "Size of a swap file. It needs failSwapOn: false."
+                              description: "Size of a swap file. Requires failSwapOn: false."
                               format: int32
                               minimum: 1.0
                               type: integer
@@ -315,7 +315,7 @@ spec:
                                   type: integer
                               type: object
                             transparentHugePageDefrag:
-                              description: Says when the kernel compacts memory for huge pages.
+                              description: When the kernel defragments memory for transparent huge pages.
                               enum:
                                 - always
                                 - defer
@@ -324,7 +324,7 @@ spec:
                                 - never
                               type: string
                             transparentHugePageEnabled:
-                              description: Says when processes get huge pages.
+                              description: When transparent huge pages are enabled.
                               enum:
                                 - always
                                 - madvise
@@ -332,19 +332,19 @@ spec:
                               type: string
                           type: object
                         maxPods:
-                          description: Most Pods on a node. Immutable.
+                          description: Maximum number of Pods per node. Immutable.
                           format: int32
                           maximum: 250.0
                           minimum: 10.0
                           type: integer
                         mode:
-                          description: System pools run the Pods of AKS. A cluster needs at least one.
+                          description: Mode of the pool. System pools run AKS system Pods; a cluster needs at least one.
                           enum:
                             - System
                             - User
                           type: string
                         name:
-                          description: Name of the pool in AKS. Default the object's name. Immutable.
+                          description: Name of the pool in AKS. Defaults to the object's name. Immutable.
                           type: string
                         nodeLabels:
                           additionalProperties:
@@ -352,15 +352,15 @@ spec:
                           description: Labels of the Nodes.
                           type: object
                         nodePublicIPPrefixID:
-                          description: Resource ID of the range of those addresses. Immutable.
+                          description: Resource ID of the public IP prefix for the nodes' public addresses. Immutable.
                           type: string
                         osDiskSizeGB:
-                          description: Size of the system disk; AKS chooses when absent or 0. Immutable.
+                          description: Size of the OS disk; AKS chooses when absent or 0. Immutable.
                           format: int32
                           type: integer
                         osDiskType:
                           default: Managed
-                          description: An ephemeral system disk lies on the host. Immutable.
+                          description: Type of the OS disk. An ephemeral disk is stored on the physical host. Immutable.
                           enum:
                             - Ephemeral
                             - Managed
@@ -373,33 +373,33 @@ spec:
                             - Windows
                           type: string
                         providerIDList:
-                          description: The providerIDs of the nodes. The provider writes them.
+                          description: The providerIDs of the nodes. Set by the provider.
                           items:
                             type: string
                           type: array
                         scaleDownMode:
                           default: Delete
-                          description: Whether a spare machine is stopped or deleted.
+                          description: Whether a VM is deallocated or deleted on scale-down.
                           enum:
                             - Deallocate
                             - Delete
                           type: string
                         scaleSetPriority:
-                          description: Azure may take Spot machines away. Immutable.
+                          description: Priority of the VMs. Azure may evict Spot VMs. Immutable.
                           enum:
                             - Regular
                             - Spot
                           type: string
                         scaling:
-                          description: Lets the autoscaler of AKS choose the size.
+                          description: Lets the AKS cluster autoscaler set the number of nodes.
                           properties:
                             maxSize:
-                              description: Most nodes.
+                              description: Maximum number of nodes.
                               format: int32
                               minimum: 0.0
                               type: integer
                             minSize:
-                              description: Fewest nodes.
+                              description: Minimum number of nodes.
                               format: int32
                               minimum: 0.0
                               type: integer
@@ -411,7 +411,7 @@ spec:
                           anyOf:
                             - type: integer
                             - type: string
-                          description: Highest price per hour in US dollars; -1 means the usual price. Immutable.
+                          description: Maximum price per hour in US dollars; -1 means the on-demand price. Immutable.
                           pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$"
                           x-kubernetes-int-or-string: true
                         subnetName:

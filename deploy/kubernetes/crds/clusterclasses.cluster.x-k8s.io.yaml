@@ -36,7 +36,7 @@ spec:
             spec:
               properties:
                 availabilityGates:
-                  description: Conditions that must hold too before a Cluster is Available.
+                  description: Additional conditions that must be met before a Cluster is Available.
                   items:
                     properties:
                       conditionType:
@@ -61,7 +61,7 @@ spec:
                     - conditionType
                   x-kubernetes-list-type: map
                 controlPlane:
-                  description: What the control plane is made from.
+                  description: Templates and settings of the control plane.
                   properties:
                     deletion:
                       description: How Machines are deleted.
@@ -153,7 +153,7 @@ spec:
                               type: array
                           type: object
                         remediation:
-                          description: "When unhealthy Machines are replaced, and by whom."
+                          description: "When unhealthy Machines are replaced, and by which controller."
                           minProperties: 1
                           properties:
                             templateRef:
@@ -202,10 +202,10 @@ spec:
                           type: object
                       type: object
                     machineInfrastructure:
-                      description: Where the hosts of the control plane come from.
+                      description: Infrastructure machine template of the control plane.
                       properties:
                         templateRef:
-                          description: The template.
+                          description: Reference to the template.
                           properties:
                             apiVersion:
                               description: "API version of the template, as group/version."
@@ -253,13 +253,13 @@ spec:
                       minProperties: 1
                       properties:
                         template:
-                          description: "Go template of the name; knows .cluster.name, .random and, for workers, .machineDeployment.topologyName or .machinePool.topologyName."
+                          description: "Go template of the name, with the variables .cluster.name, .random and, for workers, .machineDeployment.topologyName or .machinePool.topologyName."
                           maxLength: 1024
                           minLength: 1
                           type: string
                       type: object
                     readinessGates:
-                      description: Conditions that must hold too before a Machine is Ready.
+                      description: Additional conditions that must be met before a Machine is Ready.
                       items:
                         properties:
                           conditionType:
@@ -354,14 +354,14 @@ spec:
                     - templateRef
                   type: object
                 infrastructure:
-                  description: What the infrastructure is made from.
+                  description: Template and naming of the infrastructure cluster.
                   properties:
                     naming:
                       description: How the infrastructure object is named.
                       minProperties: 1
                       properties:
                         template:
-                          description: "Go template of the name; knows .cluster.name, .random and, for workers, .machineDeployment.topologyName or .machinePool.topologyName."
+                          description: "Go template of the name, with the variables .cluster.name, .random and, for workers, .machineDeployment.topologyName or .machinePool.topologyName."
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -396,7 +396,7 @@ spec:
                     - templateRef
                   type: object
                 kubernetesVersions:
-                  description: "Kubernetes versions a Cluster may have, oldest first; upgrades over several minor versions go through them."
+                  description: "Kubernetes versions that a Cluster may use, oldest first. An upgrade across several minor versions uses them as intermediate steps."
                   items:
                     maxLength: 256
                     minLength: 1
@@ -405,19 +405,19 @@ spec:
                   minItems: 1
                   type: array
                 patches:
-                  description: "How the variables change the templates, in order."
+                  description: "Patches that customize the templates for each Cluster, applied in order."
                   items:
                     properties:
                       definitions:
-                        description: "Changes, each for some of the templates."
+                        description: "Inline patch definitions, each with a selector and JSON patches."
                         items:
                           properties:
                             jsonPatches:
-                              description: "The changes, in order."
+                              description: "JSON patches to apply, in order."
                               items:
                                 properties:
                                   op:
-                                    description: What to do.
+                                    description: The JSON patch operation.
                                     enum:
                                       - add
                                       - replace
@@ -432,7 +432,7 @@ spec:
                                     description: "The value, for add and replace."
                                     x-kubernetes-preserve-unknown-fields: true
                                   valueFrom:
-                                    description: "Where the value comes from, in place of value."
+                                    description: "Source of the value, as an alternative to value."
                                     properties:
                                       template:
                                         description: Go template whose result is read as YAML.
@@ -453,7 +453,7 @@ spec:
                               minItems: 1
                               type: array
                             selector:
-                              description: Which templates it changes.
+                              description: Selects the templates to patch.
                               properties:
                                 apiVersion:
                                   description: "API version of the templates, as the class refers to them."
@@ -466,20 +466,20 @@ spec:
                                   minLength: 1
                                   type: string
                                 matchResources:
-                                  description: What the templates are used for.
+                                  description: Selects templates by where the ClusterClass uses them.
                                   minProperties: 1
                                   properties:
                                     controlPlane:
-                                      description: The template of the control plane and that of its hosts.
+                                      description: Selects the control plane template and its infrastructure machine template.
                                       type: boolean
                                     infrastructureCluster:
-                                      description: The template of the infrastructure.
+                                      description: Selects the infrastructure cluster template.
                                       type: boolean
                                     machineDeploymentClass:
-                                      description: The templates of these classes of MachineDeployments.
+                                      description: Selects the templates of these MachineDeployment classes.
                                       properties:
                                         names:
-                                          description: Names of classes; * at the beginning or end stands for any text.
+                                          description: Names of worker classes; a leading or trailing * is a wildcard.
                                           items:
                                             maxLength: 256
                                             minLength: 1
@@ -488,10 +488,10 @@ spec:
                                           type: array
                                       type: object
                                     machinePoolClass:
-                                      description: The templates of these classes of MachinePools.
+                                      description: Selects the templates of these MachinePool classes.
                                       properties:
                                         names:
-                                          description: Names of classes; * at the beginning or end stands for any text.
+                                          description: Names of worker classes; a leading or trailing * is a wildcard.
                                           items:
                                             maxLength: 256
                                             minLength: 1
@@ -512,17 +512,17 @@ spec:
                         maxItems: 100
                         type: array
                       description:
-                        description: What it is for.
+                        description: Description of the patch.
                         maxLength: 1024
                         minLength: 1
                         type: string
                       enabledIf:
-                        description: Go template; the patch applies only where it gives true. Default always.
+                        description: Go template; the patch applies only if it evaluates to true. Default always.
                         maxLength: 256
                         minLength: 1
                         type: string
                       external:
-                        description: "The handlers of runtime extensions, in place of definitions."
+                        description: Runtime extension handlers to call instead of inline definitions.
                         properties:
                           discoverVariablesExtension:
                             description: The handler that defines more variables.
@@ -561,7 +561,7 @@ spec:
                   minProperties: 1
                   properties:
                     external:
-                      description: The runtime extension that chooses them.
+                      description: The runtime extension that generates the upgrade plan.
                       minProperties: 1
                       properties:
                         generateUpgradePlanExtension:
@@ -572,11 +572,11 @@ spec:
                       type: object
                   type: object
                 variables:
-                  description: What a Cluster may set.
+                  description: Variables that a Cluster can set in spec.topology.variables.
                   items:
                     properties:
                       deprecatedV1Beta1Metadata:
-                        description: Labels and annotations that v1beta1 kept with a variable.
+                        description: "Labels and annotations of the variable, kept for compatibility with v1beta1."
                         minProperties: 1
                         properties:
                           annotations:
@@ -599,7 +599,7 @@ spec:
                         description: Whether every Cluster must have a value for it.
                         type: boolean
                       schema:
-                        description: What values are valid.
+                        description: Schema of the variable's values.
                         properties:
                           openAPIV3Schema:
                             description: "Schema of the value as in a CRD: type, default, enum, limits, properties, items and x-kubernetes-validations."
@@ -617,7 +617,7 @@ spec:
                   minItems: 1
                   type: array
                 workers:
-                  description: Kinds of workers a Cluster may choose from.
+                  description: Worker classes that a Cluster can use.
                   minProperties: 1
                   properties:
                     machineDeployments:
@@ -625,10 +625,10 @@ spec:
                       items:
                         properties:
                           bootstrap:
-                            description: Where the bootstrap data comes from.
+                            description: Template of the Machines' bootstrap configuration.
                             properties:
                               templateRef:
-                                description: The template.
+                                description: Reference to the template.
                                 properties:
                                   apiVersion:
                                     description: "API version of the template, as group/version."
@@ -657,7 +657,7 @@ spec:
                               - templateRef
                             type: object
                           class:
-                            description: Name by which Clusters choose it.
+                            description: "Name of this worker class, by which Clusters refer to it."
                             maxLength: 256
                             minLength: 1
                             type: string
@@ -666,22 +666,22 @@ spec:
                             minProperties: 1
                             properties:
                               nodeDeletionTimeoutSeconds:
-                                description: "Longest time to try deleting the Node after the Machine is deleted, in seconds; 0 tries forever. Default 10."
+                                description: "Maximum time to try deleting the Node after the Machine is deleted, in seconds; 0 tries forever. Default 10."
                                 format: int32
                                 minimum: 0.0
                                 type: integer
                               nodeDrainTimeoutSeconds:
-                                description: "Longest time to drain the node, in seconds; absent or 0 waits forever."
+                                description: "Maximum time to drain the node, in seconds; absent or 0 waits forever."
                                 format: int32
                                 minimum: 0.0
                                 type: integer
                               nodeVolumeDetachTimeoutSeconds:
-                                description: "Longest time to wait until volumes are detached from the node, in seconds; absent or 0 waits forever."
+                                description: "Maximum time to wait until volumes are detached from the node, in seconds; absent or 0 waits forever."
                                 format: int32
                                 minimum: 0.0
                                 type: integer
                               order:
-                                description: Which Machines go first on scale down. Default Random.
+                                description: Which Machines are deleted first when scaling down. Default Random.
                                 enum:
                                   - Random
                                   - Newest
@@ -763,7 +763,7 @@ spec:
                                     type: array
                                 type: object
                               remediation:
-                                description: "When unhealthy Machines are replaced, and by whom."
+                                description: "When unhealthy Machines are replaced, and by which controller."
                                 minProperties: 1
                                 properties:
                                   maxInFlight:
@@ -773,7 +773,7 @@ spec:
                                     description: How many Machines may be replaced at once; number or percentage. Default unlimited.
                                     x-kubernetes-int-or-string: true
                                   templateRef:
-                                    description: "Template of an object that an outside controller remediates by, in place of the Machine's owner."
+                                    description: Template of a remediation request. An external controller then remediates the Machine instead of its owner.
                                     properties:
                                       apiVersion:
                                         description: "API version of the template, as group/version."
@@ -799,7 +799,7 @@ spec:
                                       - name
                                     type: object
                                   triggerIf:
-                                    description: Unhealthy Machines are replaced only then. Default always.
+                                    description: Unhealthy Machines are replaced only while this condition is met. Default always.
                                     minProperties: 1
                                     properties:
                                       unhealthyInRange:
@@ -818,10 +818,10 @@ spec:
                                 type: object
                             type: object
                           infrastructure:
-                            description: Where the hosts come from.
+                            description: Infrastructure machine template of the Machines.
                             properties:
                               templateRef:
-                                description: The template.
+                                description: Reference to the template.
                                 properties:
                                   apiVersion:
                                     description: "API version of the template, as group/version."
@@ -874,13 +874,13 @@ spec:
                             minProperties: 1
                             properties:
                               template:
-                                description: "Go template of the name; knows .cluster.name, .random and, for workers, .machineDeployment.topologyName or .machinePool.topologyName."
+                                description: "Go template of the name, with the variables .cluster.name, .random and, for workers, .machineDeployment.topologyName or .machinePool.topologyName."
                                 maxLength: 1024
                                 minLength: 1
                                 type: string
                             type: object
                           readinessGates:
-                            description: Conditions that must hold too before a Machine is Ready.
+                            description: Additional conditions that must be met before a Machine is Ready.
                             items:
                               properties:
                                 conditionType:
@@ -999,7 +999,7 @@ spec:
                             description: Template of the pool's bootstrap configuration.
                             properties:
                               templateRef:
-                                description: The template.
+                                description: Reference to the template.
                                 properties:
                                   apiVersion:
                                     description: "API version of the template, as group/version."
@@ -1028,7 +1028,7 @@ spec:
                               - templateRef
                             type: object
                           class:
-                            description: Name by which Clusters choose it.
+                            description: "Name of this worker class, by which Clusters refer to it."
                             maxLength: 256
                             minLength: 1
                             type: string
@@ -1064,7 +1064,7 @@ spec:
                             description: Template of the infrastructure pool.
                             properties:
                               templateRef:
-                                description: The template.
+                                description: Reference to the template.
                                 properties:
                                   apiVersion:
                                     description: "API version of the template, as group/version."
@@ -1117,7 +1117,7 @@ spec:
                             minProperties: 1
                             properties:
                               template:
-                                description: "Go template of the name; knows .cluster.name, .random and, for workers, .machineDeployment.topologyName or .machinePool.topologyName."
+                                description: "Go template of the name, with the variables .cluster.name, .random and, for workers, .machineDeployment.topologyName or .machinePool.topologyName."
                                 maxLength: 1024
                                 minLength: 1
                                 type: string
@@ -1183,7 +1183,7 @@ spec:
               minProperties: 1
               properties:
                 conditions:
-                  description: "What is true of the object now, one entry per type."
+                  description: "Conditions of the object, one for each type."
                   items:
                     properties:
                       lastTransitionTime:
@@ -1224,7 +1224,7 @@ spec:
                     - type
                   x-kubernetes-list-type: map
                 deprecated:
-                  description: Facts kept for clients of v1beta1; they vanish with that version.
+                  description: Status fields for clients of v1beta1; they will be removed with that version.
                   properties:
                     v1beta1:
                       description: Status in the form of v1beta1.
@@ -1268,7 +1268,7 @@ spec:
                       type: object
                   type: object
                 observedGeneration:
-                  description: Generation of the spec these facts were worked out from.
+                  description: Generation of the spec that this status describes.
                   format: int64
                   minimum: 1.0
                   type: integer
@@ -1277,11 +1277,11 @@ spec:
                   items:
                     properties:
                       definitions:
-                        description: Where it is defined.
+                        description: The definitions of the variable.
                         items:
                           properties:
                             deprecatedV1Beta1Metadata:
-                              description: Labels and annotations that v1beta1 kept with a variable.
+                              description: "Labels and annotations of the variable, kept for compatibility with v1beta1."
                               minProperties: 1
                               properties:
                                 annotations:
@@ -1304,7 +1304,7 @@ spec:
                               description: Whether every Cluster must have a value for it.
                               type: boolean
                             schema:
-                              description: What values are valid.
+                              description: Schema of the variable's values.
                               properties:
                                 openAPIV3Schema:
                                   description: "Schema of the value as in a CRD: type, default, enum, limits, properties, items and x-kubernetes-validations."
@@ -1322,7 +1322,7 @@ spec:
                         minItems: 1
                         type: array
                       definitionsConflict:
-                        description: Whether it is defined in more than one way.
+                        description: Whether the variable has conflicting definitions.
                         type: boolean
                       name:
                         description: Name of the variable.

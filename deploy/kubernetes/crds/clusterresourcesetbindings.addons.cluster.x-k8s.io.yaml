@@ -57,7 +57,7 @@ spec:
                                 - ConfigMap
                               type: string
                             lastAppliedTime:
-                              description: Time of the last application.
+                              description: Time when the content was last applied.
                               format: date-time
                               type: string
                             name:

@@ -222,7 +222,7 @@ spec:
                   description: True stops all controllers from changing the cluster and its objects.
                   type: boolean
                 topology:
-                  description: "Makes the cluster from a ClusterClass, which then decides about infrastructure, control plane and workers."
+                  description: "Creates the cluster from a ClusterClass, which then defines its infrastructure, control plane and workers."
                   properties:
                     classRef:
                       description: The ClusterClass.
@@ -233,7 +233,7 @@ spec:
                           minLength: 1
                           type: string
                         namespace:
-                          description: Its namespace. Default that of the Cluster.
+                          description: Namespace of the ClusterClass. Defaults to the Cluster's namespace.
                           maxLength: 63
                           minLength: 1
                           type: string
@@ -241,11 +241,11 @@ spec:
                         - name
                       type: object
                     controlPlane:
-                      description: What is special about the control plane.
+                      description: Control plane settings for this Cluster.
                       minProperties: 1
                       properties:
                         deletion:
-                          description: "How Machines are deleted, in place of what the class says."
+                          description: How Machines are deleted. Overrides the ClusterClass.
                           minProperties: 1
                           properties:
                             nodeDeletionTimeoutSeconds:
@@ -265,7 +265,7 @@ spec:
                               type: integer
                           type: object
                         healthCheck:
-                          description: "When Machines count as unhealthy, in place of what the class says."
+                          description: When Machines count as unhealthy. Overrides the ClusterClass.
                           minProperties: 1
                           properties:
                             checks:
@@ -334,10 +334,10 @@ spec:
                                   type: array
                               type: object
                             enabled:
-                              description: False turns off the check of the class; true asks for one. Default as the class says.
+                              description: False disables the health check; true requires one to be defined. Defaults to the behavior of the ClusterClass.
                               type: boolean
                             remediation:
-                              description: "When unhealthy Machines are replaced, and by whom."
+                              description: "When unhealthy Machines are replaced, and by which controller."
                               minProperties: 1
                               properties:
                                 templateRef:
@@ -386,7 +386,7 @@ spec:
                               type: object
                           type: object
                         metadata:
-                          description: "Labels and annotations of the control plane and its Machines, besides those of the class."
+                          description: "Labels and annotations of the control plane and its Machines, in addition to those of the class."
                           minProperties: 1
                           properties:
                             annotations:
@@ -401,7 +401,7 @@ spec:
                               type: object
                           type: object
                         readinessGates:
-                          description: "Conditions that must hold too before a Machine is Ready, in place of those of the class."
+                          description: Additional conditions that must be met before a Machine is Ready. Overrides the ClusterClass.
                           items:
                             properties:
                               conditionType:
@@ -426,7 +426,7 @@ spec:
                             - conditionType
                           x-kubernetes-list-type: map
                         replicas:
-                          description: How many Machines are wanted.
+                          description: Desired number of Machines.
                           format: int32
                           type: integer
                         rollout:
@@ -434,12 +434,12 @@ spec:
                           minProperties: 1
                           properties:
                             after:
-                              description: Machines made before this time are replaced once it has passed.
+                              description: Machines created before this time are replaced once it has passed.
                               format: date-time
                               type: string
                           type: object
                         taints:
-                          description: "Taints of the Nodes, in place of those of the class."
+                          description: Taints of the Nodes. Overrides the ClusterClass.
                           items:
                             properties:
                               effect:
@@ -480,11 +480,11 @@ spec:
                             - effect
                           x-kubernetes-list-type: map
                         variables:
-                          description: Variables with other values for the control plane.
+                          description: Variable overrides for the control plane.
                           minProperties: 1
                           properties:
                             overrides:
-                              description: The values.
+                              description: Values that override the Cluster's variables.
                               items:
                                 properties:
                                   name:
@@ -535,7 +535,7 @@ spec:
                       minLength: 1
                       type: string
                     workers:
-                      description: The workers.
+                      description: The MachineDeployments and MachinePools of the cluster.
                       minProperties: 1
                       properties:
                         machineDeployments:
@@ -548,26 +548,26 @@ spec:
                                 minLength: 1
                                 type: string
                               deletion:
-                                description: "How Machines are deleted, in place of what the class says."
+                                description: How Machines are deleted. Overrides the ClusterClass.
                                 minProperties: 1
                                 properties:
                                   nodeDeletionTimeoutSeconds:
-                                    description: "Longest time to try deleting the Node after the Machine is deleted, in seconds; 0 tries forever. Default 10."
+                                    description: "Maximum time to try deleting the Node after the Machine is deleted, in seconds; 0 tries forever. Default 10."
                                     format: int32
                                     minimum: 0.0
                                     type: integer
                                   nodeDrainTimeoutSeconds:
-                                    description: "Longest time to drain the node, in seconds; absent or 0 waits forever."
+                                    description: "Maximum time to drain the node, in seconds; absent or 0 waits forever."
                                     format: int32
                                     minimum: 0.0
                                     type: integer
                                   nodeVolumeDetachTimeoutSeconds:
-                                    description: "Longest time to wait until volumes are detached from the node, in seconds; absent or 0 waits forever."
+                                    description: "Maximum time to wait until volumes are detached from the node, in seconds; absent or 0 waits forever."
                                     format: int32
                                     minimum: 0.0
                                     type: integer
                                   order:
-                                    description: Which Machines go first on scale down. Default Random.
+                                    description: Which Machines are deleted first when scaling down. Default Random.
                                     enum:
                                       - Random
                                       - Newest
@@ -575,12 +575,12 @@ spec:
                                     type: string
                                 type: object
                               failureDomain:
-                                description: "Failure domain of the Machines, in place of that of the class."
+                                description: Failure domain of the Machines. Overrides the ClusterClass.
                                 maxLength: 256
                                 minLength: 1
                                 type: string
                               healthCheck:
-                                description: "When Machines count as unhealthy, in place of what the class says."
+                                description: When Machines count as unhealthy. Overrides the ClusterClass.
                                 minProperties: 1
                                 properties:
                                   checks:
@@ -649,10 +649,10 @@ spec:
                                         type: array
                                     type: object
                                   enabled:
-                                    description: False turns off the check of the class; true asks for one. Default as the class says.
+                                    description: False disables the health check; true requires one to be defined. Defaults to the behavior of the ClusterClass.
                                     type: boolean
                                   remediation:
-                                    description: "When unhealthy Machines are replaced, and by whom."
+                                    description: "When unhealthy Machines are replaced, and by which controller."
                                     minProperties: 1
                                     properties:
                                       maxInFlight:
@@ -662,7 +662,7 @@ spec:
                                         description: How many Machines may be replaced at once; number or percentage. Default unlimited.
                                         x-kubernetes-int-or-string: true
                                       templateRef:
-                                        description: "Template of an object that an outside controller remediates by, in place of the Machine's owner."
+                                        description: Template of a remediation request. An external controller then remediates the Machine instead of its owner.
                                         properties:
                                           apiVersion:
                                             description: "API version of the template, as group/version."
@@ -688,7 +688,7 @@ spec:
                                           - name
                                         type: object
                                       triggerIf:
-                                        description: Unhealthy Machines are replaced only then. Default always.
+                                        description: Unhealthy Machines are replaced only while this condition is met. Default always.
                                         minProperties: 1
                                         properties:
                                           unhealthyInRange:
@@ -707,7 +707,7 @@ spec:
                                     type: object
                                 type: object
                               metadata:
-                                description: "Labels and annotations of the MachineDeployment and its Machines, besides those of the class."
+                                description: "Labels and annotations of the MachineDeployment and its Machines, in addition to those of the class."
                                 minProperties: 1
                                 properties:
                                   annotations:
@@ -722,17 +722,17 @@ spec:
                                     type: object
                                 type: object
                               minReadySeconds:
-                                description: "Seconds a Machine must be Ready before it is Available, in place of what the class says."
+                                description: Seconds a Machine must be Ready before it is Available. Overrides the ClusterClass.
                                 format: int32
                                 minimum: 0.0
                                 type: integer
                               name:
-                                description: Name that tells it from the others of this Cluster.
+                                description: "Name of this MachineDeployment, unique within the topology."
                                 maxLength: 63
                                 minLength: 1
                                 type: string
                               readinessGates:
-                                description: "Conditions that must hold too before a Machine is Ready, in place of those of the class."
+                                description: Additional conditions that must be met before a Machine is Ready. Overrides the ClusterClass.
                                 items:
                                   properties:
                                     conditionType:
@@ -757,11 +757,11 @@ spec:
                                   - conditionType
                                 x-kubernetes-list-type: map
                               replicas:
-                                description: "How many Machines are wanted. Absent leaves the number to others, such as an autoscaler."
+                                description: "Desired number of Machines. If absent, something else manages the number, such as an autoscaler."
                                 format: int32
                                 type: integer
                               rollout:
-                                description: "When and how Machines are replaced, in place of what the class says."
+                                description: When and how Machines are replaced. Overrides the ClusterClass.
                                 minProperties: 1
                                 properties:
                                   after:
@@ -800,7 +800,7 @@ spec:
                                     type: object
                                 type: object
                               taints:
-                                description: "Taints of the Nodes, in place of those of the class."
+                                description: Taints of the Nodes. Overrides the ClusterClass.
                                 items:
                                   properties:
                                     effect:
@@ -841,11 +841,11 @@ spec:
                                   - effect
                                 x-kubernetes-list-type: map
                               variables:
-                                description: Variables with other values for this MachineDeployment.
+                                description: Variable overrides for this MachineDeployment.
                                 minProperties: 1
                                 properties:
                                   overrides:
-                                    description: The values.
+                                    description: Values that override the Cluster's variables.
                                     items:
                                       properties:
                                         name:
@@ -887,7 +887,7 @@ spec:
                                 minLength: 1
                                 type: string
                               deletion:
-                                description: "How Machines are deleted, in place of what the class says."
+                                description: How Machines are deleted. Overrides the ClusterClass.
                                 minProperties: 1
                                 properties:
                                   nodeDeletionTimeoutSeconds:
@@ -907,7 +907,7 @@ spec:
                                     type: integer
                                 type: object
                               failureDomains:
-                                description: "Failure domains for the instances, in place of those of the class."
+                                description: Failure domains for the instances. Overrides the ClusterClass.
                                 items:
                                   maxLength: 256
                                   minLength: 1
@@ -916,7 +916,7 @@ spec:
                                 minItems: 1
                                 type: array
                               metadata:
-                                description: "Labels and annotations of the MachinePool and its Machines, besides those of the class."
+                                description: "Labels and annotations of the MachinePool and its Machines, in addition to those of the class."
                                 minProperties: 1
                                 properties:
                                   annotations:
@@ -931,21 +931,21 @@ spec:
                                     type: object
                                 type: object
                               minReadySeconds:
-                                description: "Seconds a Machine must be Ready before it is Available, in place of what the class says."
+                                description: Seconds a Machine must be Ready before it is Available. Overrides the ClusterClass.
                                 format: int32
                                 minimum: 0.0
                                 type: integer
                               name:
-                                description: Name that tells it from the other pools of this Cluster.
+                                description: "Name of this MachinePool, unique within the topology."
                                 maxLength: 63
                                 minLength: 1
                                 type: string
                               replicas:
-                                description: "How many Machines are wanted. Absent leaves the number to others, such as an autoscaler."
+                                description: "Desired number of Machines. If absent, something else manages the number, such as an autoscaler."
                                 format: int32
                                 type: integer
                               taints:
-                                description: "Taints of the Nodes, in place of those of the class."
+                                description: Taints of the Nodes. Overrides the ClusterClass.
                                 items:
                                   properties:
                                     effect:
@@ -986,11 +986,11 @@ spec:
                                   - effect
                                 x-kubernetes-list-type: map
                               variables:
-                                description: Variables with other values for this MachinePool.
+                                description: Variable overrides for this MachinePool.
                                 minProperties: 1
                                 properties:
                                   overrides:
-                                    description: The values.
+                                    description: Values that override the Cluster's variables.
                                     items:
                                       properties:
                                         name:
@@ -1210,25 +1210,25 @@ spec:
                     - name
                   x-kubernetes-list-type: map
                 initialization:
-                  description: "Steps of the first provisioning; once true, they stay true."
+                  description: "Initial provisioning milestones; once true, they stay true."
                   minProperties: 1
                   properties:
                     controlPlaneInitialized:
-                      description: Whether the API server has answered once.
+                      description: Whether the API server has responded at least once.
                       type: boolean
                     infrastructureProvisioned:
                       description: The infrastructure has been provisioned.
                       type: boolean
                   type: object
                 lifecycle:
-                  description: Version and turning points of the cluster. Upstream lacks this field.
+                  description: Version and lifecycle milestones of the cluster. This field does not exist in upstream Cluster API.
                   properties:
                     milestones:
-                      description: "The latest milestone of each reason, the oldest first."
+                      description: "The latest milestone for each reason, oldest first."
                       items:
                         properties:
                           at:
-                            description: When it was seen. Each milestone is later than the one before.
+                            description: When the milestone was observed. Each milestone is later than the previous one.
                             format: date-time
                             type: string
                           fromVersion:
@@ -1238,7 +1238,7 @@ spec:
                             description: "Code of the milestone, such as UpgradeStarted."
                             type: string
                           toVersion:
-                            description: Kubernetes version that the upgrade leads to.
+                            description: Target Kubernetes version of an upgrade.
                             type: string
                         required:
                           - at
@@ -1256,7 +1256,7 @@ spec:
                   minimum: 1.0
                   type: integer
                 phase:
-                  description: "Phase of the cluster, for people. Programs should read the conditions."
+                  description: "Phase of the cluster, for display. Programs should read the conditions."
                   enum:
                     - Pending
                     - Provisioning

@@ -45,7 +45,7 @@ spec:
             spec:
               properties:
                 advanceTo:
-                  description: "The last phase that may run. Default Switch. Undo goes back to the old credentials, until Retire has begun."
+                  description: "The last phase that may run. Default Switch. Undo rolls back to the old credentials, and is possible until Retire begins."
                   enum:
                     - Trust
                     - Switch
@@ -58,15 +58,15 @@ spec:
                   minLength: 1
                   type: string
                 clusterUID:
-                  description: "The Cluster's metadata.uid. Default: that of the Cluster that has the name when the rotation is created."
+                  description: The Cluster's metadata.uid. Defaults to the UID of the named Cluster when the rotation is created.
                   maxLength: 63
                   minLength: 1
                   type: string
                 ignoreTokenSecrets:
-                  description: Retires the service-account key even if token Secrets still have its signature.
+                  description: Retires the old ServiceAccount signing key even if token Secrets are still signed with it.
                   type: boolean
                 replacements:
-                  description: New credentials that you supply. Each target whose Secret you supplied needs one.
+                  description: New credentials that you supply. Required for each target whose current Secret you supplied.
                   items:
                     properties:
                       secretName:
@@ -89,7 +89,7 @@ spec:
                   maxItems: 4
                   type: array
                 targets:
-                  description: The credentials to replace. It cannot be changed.
+                  description: The credentials to replace. Immutable.
                   items:
                     enum:
                       - ClusterCA
@@ -156,12 +156,12 @@ spec:
                   format: int64
                   type: integer
                 phase:
-                  description: "The phase that runs or waits, or how the rotation ended."
+                  description: "The current phase, or the final result of the rotation."
                   maxLength: 63
                   minLength: 1
                   type: string
                 step:
-                  description: The step of that phase.
+                  description: The current step within the phase.
                   maxLength: 63
                   minLength: 1
                   type: string

@@ -47,7 +47,7 @@ spec:
                   minLength: 1
                   type: string
                 clusterUID:
-                  description: The Cluster's metadata.uid. It spares a later Cluster of the same name.
+                  description: The Cluster's metadata.uid. Ensures that a later Cluster with the same name is not affected.
                   maxLength: 63
                   minLength: 1
                   type: string

@@ -36,13 +36,13 @@ spec:
             spec:
               properties:
                 backend:
-                  description: What runs the cluster.
+                  description: Backend that runs the cluster.
                   properties:
                     docker:
                       description: The cluster runs in containers of Docker or Podman.
                       properties:
                         failureDomains:
-                          description: Names over which Machines are spread. All containers run on one engine.
+                          description: Failure domains across which Machines are spread. All containers run on one engine.
                           items:
                             properties:
                               attributes:
@@ -68,7 +68,7 @@ spec:
                             - name
                           x-kubernetes-list-type: map
                         loadBalancer:
-                          description: The load balancer before the API servers.
+                          description: The load balancer in front of the API servers.
                           properties:
                             customHAProxyConfigTemplateRef:
                               description: ConfigMap with a template of HAProxy's configuration; not supported.
@@ -78,15 +78,15 @@ spec:
                                   type: string
                               type: object
                             imageRepository:
-                              description: Repository that has the image haproxy; kindest when absent.
+                              description: Repository of the haproxy image. Defaults to kindest.
                               type: string
                             imageTag:
-                              description: Tag of the image haproxy.
+                              description: Tag of the haproxy image.
                               type: string
                           type: object
                       type: object
                     inMemory:
-                      description: The cluster is imitated in memory; not supported.
+                      description: The cluster is simulated in memory; not supported.
                       type: object
                   type: object
                 controlPlaneEndpoint:
@@ -175,7 +175,7 @@ spec:
                     - name
                   x-kubernetes-list-type: map
                 initialization:
-                  description: "Steps of the first provisioning; once true, they stay true."
+                  description: "Progress of the initial provisioning. Once true, a field stays true."
                   properties:
                     provisioned:
                       description: The cluster's infrastructure has been provisioned; stays true.

@@ -26,10 +26,10 @@ spec:
             spec:
               properties:
                 template:
-                  description: The objects made from this template.
+                  description: The objects created from this template.
                   properties:
                     metadata:
-                      description: Labels and annotations of the objects made from this template.
+                      description: Labels and annotations of the objects created from this template.
                       properties:
                         annotations:
                           additionalProperties:
@@ -46,13 +46,13 @@ spec:
                       description: Spec of the DevClusters.
                       properties:
                         backend:
-                          description: What runs the cluster.
+                          description: Backend that runs the cluster.
                           properties:
                             docker:
                               description: The cluster runs in containers of Docker or Podman.
                               properties:
                                 failureDomains:
-                                  description: Names over which Machines are spread. All containers run on one engine.
+                                  description: Failure domains across which Machines are spread. All containers run on one engine.
                                   items:
                                     properties:
                                       attributes:
@@ -78,7 +78,7 @@ spec:
                                     - name
                                   x-kubernetes-list-type: map
                                 loadBalancer:
-                                  description: The load balancer before the API servers.
+                                  description: The load balancer in front of the API servers.
                                   properties:
                                     customHAProxyConfigTemplateRef:
                                       description: ConfigMap with a template of HAProxy's configuration; not supported.
@@ -88,15 +88,15 @@ spec:
                                           type: string
                                       type: object
                                     imageRepository:
-                                      description: Repository that has the image haproxy; kindest when absent.
+                                      description: Repository of the haproxy image. Defaults to kindest.
                                       type: string
                                     imageTag:
-                                      description: Tag of the image haproxy.
+                                      description: Tag of the haproxy image.
                                       type: string
                                   type: object
                               type: object
                             inMemory:
-                              description: The cluster is imitated in memory; not supported.
+                              description: The cluster is simulated in memory; not supported.
                               type: object
                           type: object
                         controlPlaneEndpoint:

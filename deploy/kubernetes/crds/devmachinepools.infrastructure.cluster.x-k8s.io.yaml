@@ -35,7 +35,7 @@ spec:
             spec:
               properties:
                 backend:
-                  description: What runs the instances. A change replaces them.
+                  description: Backend that runs the instances. A change replaces them.
                   properties:
                     docker:
                       description: Each instance is a container of Docker or Podman.
@@ -44,17 +44,17 @@ spec:
                           description: Image of the containers; the node image of the MachinePool's version when absent.
                           type: string
                         extraMounts:
-                          description: Paths of the engine's host to mount. The operator has to allow each path.
+                          description: Paths to mount from the container engine's host. The operator has to allow each path.
                           items:
                             properties:
                               containerPath:
                                 description: Path in the container.
                                 type: string
                               hostPath:
-                                description: Path on the engine's host.
+                                description: Path on the container engine's host.
                                 type: string
                               readOnly:
-                                description: Whether the container may only read it.
+                                description: Whether the mount is read-only.
                                 type: boolean
                             type: object
                           maxItems: 100

@@ -26,10 +26,10 @@ spec:
             spec:
               properties:
                 template:
-                  description: The objects made from this template.
+                  description: The objects created from this template.
                   properties:
                     metadata:
-                      description: Labels and annotations of the objects made from this template.
+                      description: Labels and annotations of the objects created from this template.
                       properties:
                         annotations:
                           additionalProperties:
@@ -46,7 +46,7 @@ spec:
                       description: Spec of the DevMachinePools.
                       properties:
                         backend:
-                          description: What runs the instances. A change replaces them.
+                          description: Backend that runs the instances. A change replaces them.
                           properties:
                             docker:
                               description: Each instance is a container of Docker or Podman.
@@ -55,17 +55,17 @@ spec:
                                   description: Image of the containers; the node image of the MachinePool's version when absent.
                                   type: string
                                 extraMounts:
-                                  description: Paths of the engine's host to mount. The operator has to allow each path.
+                                  description: Paths to mount from the container engine's host. The operator has to allow each path.
                                   items:
                                     properties:
                                       containerPath:
                                         description: Path in the container.
                                         type: string
                                       hostPath:
-                                        description: Path on the engine's host.
+                                        description: Path on the container engine's host.
                                         type: string
                                       readOnly:
-                                        description: Whether the container may only read it.
+                                        description: Whether the mount is read-only.
                                         type: boolean
                                     type: object
                                   maxItems: 100

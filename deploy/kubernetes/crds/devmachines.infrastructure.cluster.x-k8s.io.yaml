@@ -39,30 +39,30 @@ spec:
             spec:
               properties:
                 backend:
-                  description: What runs the machine.
+                  description: Backend that runs the machine.
                   properties:
                     docker:
                       description: The machine is a container of Docker or Podman.
                       properties:
                         bootstrapTimeout:
-                          description: "Longest time for the bootstrap, such as 5m; not supported."
+                          description: "Timeout for the bootstrap, such as 5m; not supported."
                           format: duration
                           type: string
                         customImage:
                           description: Image of the container; the node image of the Machine's version when absent.
                           type: string
                         extraMounts:
-                          description: Paths of the engine's host to mount. The operator has to allow each path.
+                          description: Paths to mount from the container engine's host. The operator has to allow each path.
                           items:
                             properties:
                               containerPath:
                                 description: Path in the container.
                                 type: string
                               hostPath:
-                                description: Path on the engine's host.
+                                description: Path on the container engine's host.
                                 type: string
                               readOnly:
-                                description: Whether the container may only read it.
+                                description: Whether the mount is read-only.
                                 type: boolean
                             type: object
                           maxItems: 100
@@ -74,71 +74,71 @@ spec:
                           type: array
                       type: object
                     inMemory:
-                      description: The machine is imitated in memory; not supported.
+                      description: The machine is simulated in memory; not supported.
                       properties:
                         apiServer:
-                          description: The imitated API server.
+                          description: The simulated API server.
                           properties:
                             provisioning:
-                              description: How long it takes to start.
+                              description: Simulated startup time of the component.
                               properties:
                                 startupDuration:
-                                  description: "Time until it has started, such as 30s."
+                                  description: "Duration of the startup, such as 30s."
                                   format: duration
                                   type: string
                                 startupJitter:
-                                  description: "Share of that time that is added at random, such as 0.2."
+                                  description: "Fraction of startupDuration that is added at random, such as 0.2."
                                   type: string
                               required:
                                 - startupDuration
                               type: object
                           type: object
                         etcd:
-                          description: The imitated etcd member.
+                          description: The simulated etcd member.
                           properties:
                             provisioning:
-                              description: How long it takes to start.
+                              description: Simulated startup time of the component.
                               properties:
                                 startupDuration:
-                                  description: "Time until it has started, such as 30s."
+                                  description: "Duration of the startup, such as 30s."
                                   format: duration
                                   type: string
                                 startupJitter:
-                                  description: "Share of that time that is added at random, such as 0.2."
+                                  description: "Fraction of startupDuration that is added at random, such as 0.2."
                                   type: string
                               required:
                                 - startupDuration
                               type: object
                           type: object
                         node:
-                          description: The imitated Node.
+                          description: The simulated Node.
                           properties:
                             provisioning:
-                              description: How long it takes to start.
+                              description: Simulated startup time of the component.
                               properties:
                                 startupDuration:
-                                  description: "Time until it has started, such as 30s."
+                                  description: "Duration of the startup, such as 30s."
                                   format: duration
                                   type: string
                                 startupJitter:
-                                  description: "Share of that time that is added at random, such as 0.2."
+                                  description: "Fraction of startupDuration that is added at random, such as 0.2."
                                   type: string
                               required:
                                 - startupDuration
                               type: object
                           type: object
                         vm:
-                          description: The imitated virtual machine.
+                          description: The simulated virtual machine.
                           properties:
                             provisioning:
-                              description: How long it takes to start.
+                              description: Simulated startup time of the component.
                               properties:
                                 startupDuration:
-                                  description: "Time until it has started, such as 30s."
+                                  description: "Duration of the startup, such as 30s."
                                   format: duration
                                   type: string
                                 startupJitter:
-                                  description: "Share of that time that is added at random, such as 0.2."
+                                  description: "Fraction of startupDuration that is added at random, such as 0.2."
                                   type: string
                               required:
                                 - startupDuration
@@ -225,7 +225,7 @@ spec:
                   minLength: 1
                   type: string
                 initialization:
-                  description: "Steps of the first provisioning; once true, they stay true."
+                  description: "Progress of the initial provisioning. Once true, a field stays true."
                   properties:
                     provisioned:
                       description: The container has been started; stays true.

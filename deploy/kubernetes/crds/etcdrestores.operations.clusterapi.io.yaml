@@ -45,7 +45,7 @@ spec:
             spec:
               properties:
                 allowRetiredKeys:
-                  description: "Lets a lost Secret come back with the snapshot's key, although a rotation has retired that key."
+                  description: "Allows a lost Secret to be restored with the snapshot's key, even if a rotation has retired that key."
                   type: boolean
                 clusterName:
                   description: "Name of the Cluster, in this namespace."
@@ -53,7 +53,7 @@ spec:
                   minLength: 1
                   type: string
                 clusterUID:
-                  description: The Cluster's metadata.uid. It spares a later Cluster of the same name.
+                  description: The Cluster's metadata.uid. Ensures that a later Cluster with the same name is not affected.
                   maxLength: 63
                   minLength: 1
                   type: string
@@ -61,12 +61,12 @@ spec:
                   description: "Must be true: all control-plane Machines are deleted, and data newer than the snapshot is lost."
                   type: boolean
                 originalClusterUID:
-                  description: "The UID of the lost Cluster whose snapshot this is. This Cluster takes its data and its keys, and gets new workers."
+                  description: "UID of the lost Cluster from which the snapshot was taken. This Cluster takes over its data, certificates and credentials, and gets new workers."
                   maxLength: 63
                   minLength: 1
                   type: string
                 originalEndpoint:
-                  description: "HOST:PORT of the lost Cluster's API, which must be silent. Snapshots of release 0.4 need it."
+                  description: "HOST:PORT of the lost Cluster's API server, which must no longer respond. Required for snapshots taken by release 0.4."
                   maxLength: 261
                   minLength: 3
                   pattern: "^([A-Za-z0-9][-A-Za-z0-9.]*|\\[[0-9A-Fa-f:.]+\\]):[0-9]{1,5}$"
@@ -77,15 +77,15 @@ spec:
                   minLength: 1
                   type: string
                 useDeclaredSpec:
-                  description: "Boots the control plane's declared spec, and follows its edits. Default: the spec that last gave a working Machine. Only this field can be changed later."
+                  description: "Boots the control plane's current spec, including later edits. Default: the last spec that produced a working Machine. This is the only mutable field."
                   type: boolean
                 version:
-                  description: "The Kubernetes version to boot. The restore waits until the control plane's spec has it, and then boots that spec in spite of any hold."
+                  description: "The Kubernetes version to boot. The restore waits until the control plane's spec has this version, and then boots that spec even if a hold applies."
                   maxLength: 256
                   minLength: 1
                   type: string
                 waive:
-                  description: "Checks to leave out. cloud: the provider is not asked about template, image and credentials. etcdutl: the new host has that program, so etcd's image need not have it."
+                  description: "Checks to skip. cloud: do not ask the provider to verify the template, image and credentials. etcdutl: the new instance has etcdutl, so the etcd image does not need it."
                   items:
                     enum:
                       - cloud
@@ -143,7 +143,7 @@ spec:
                     - type
                   x-kubernetes-list-type: map
                 finishedAt:
-                  description: When the restore succeeded or was refused for good. Until then the namespace cannot move.
+                  description: "When the restore succeeded or was permanently rejected. Until then, the namespace cannot be moved."
                   format: date-time
                   type: string
                 lastSnapshot:
@@ -156,7 +156,7 @@ spec:
                   format: int64
                   type: integer
                 phase:
-                  description: "The step that runs, or how the restore ended."
+                  description: "The current step, or the final result of the restore."
                   maxLength: 63
                   minLength: 1
                   type: string

@@ -61,7 +61,7 @@ spec:
                   minLength: 1
                   type: string
                 deletionPolicy:
-                  description: Whether the stored files go with this object. Default Retain.
+                  description: Whether the stored files are deleted with this object. Default Retain.
                   enum:
                     - Retain
                     - Delete
@@ -72,7 +72,7 @@ spec:
                   minLength: 1
                   type: string
                 storedID:
-                  description: "Imports a snapshot that is in the store, and takes none: its ID, or latest."
+                  description: "ID of an existing snapshot in the store, or latest, to import instead of taking a new one."
                   maxLength: 63
                   minLength: 1
                   pattern: "^[a-z0-9][-a-z0-9]*$"
@@ -130,11 +130,11 @@ spec:
                     - type
                   x-kubernetes-list-type: map
                 etcdVersion:
-                  description: Version of the etcd member that gave the snapshot.
+                  description: Version of the etcd member from which the snapshot was taken.
                   maxLength: 63
                   type: string
                 holdsAlarm:
-                  description: "Whether etcd had an alarm. The file is then stored, but no restore takes it."
+                  description: "Whether etcd had an active alarm. Such a snapshot is stored, but cannot be restored."
                   type: boolean
                 id:
                   description: "ID in the store, by which spec.storedID imports the snapshot."
@@ -161,7 +161,7 @@ spec:
                   minLength: 1
                   type: string
                 phase:
-                  description: How far the snapshot is. Ready and Failed are final; the condition Ready tells whether it can still be read.
+                  description: Progress of the snapshot. Ready and Failed are final; the Ready condition shows whether the snapshot is still readable.
                   enum:
                     - Pending
                     - Running

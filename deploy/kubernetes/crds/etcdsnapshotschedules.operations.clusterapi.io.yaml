@@ -76,10 +76,10 @@ spec:
                   type: object
                   x-kubernetes-map-type: atomic
                 defragment:
-                  description: "When etcd's members are defragmented. Needs three members, and a database of 100 MiB."
+                  description: When etcd members are defragmented. Requires at least three members and a database of at least 100 MiB.
                   properties:
                     unusedPercent:
-                      description: Unused share of a member's database from which it is defragmented.
+                      description: Unused percentage of a member's database at which the member is defragmented.
                       format: int32
                       maximum: 99.0
                       minimum: 1.0
@@ -93,28 +93,28 @@ spec:
                   minLength: 1
                   type: string
                 keep:
-                  description: "Which snapshots stay. Absent or empty: 24 hourly, 7 daily and 4 weekly. Otherwise an omitted period keeps none."
+                  description: "Which snapshots to keep. If absent or empty: 24 hourly, 7 daily and 4 weekly. Otherwise an omitted period keeps none."
                   properties:
                     daily:
-                      description: Number of days whose newest snapshot stays.
+                      description: Number of days for which the newest snapshot is kept.
                       format: int32
                       maximum: 1000.0
                       minimum: 0.0
                       type: integer
                     hourly:
-                      description: Number of hours whose newest snapshot stays.
+                      description: Number of hours for which the newest snapshot is kept.
                       format: int32
                       maximum: 1000.0
                       minimum: 0.0
                       type: integer
                     last:
-                      description: Number of newest snapshots that stay. Default 1.
+                      description: Number of most recent snapshots to keep. Default 1.
                       format: int32
                       maximum: 1000.0
                       minimum: 1.0
                       type: integer
                     weekly:
-                      description: Number of weeks whose newest snapshot stays.
+                      description: Number of weeks for which the newest snapshot is kept.
                       format: int32
                       maximum: 1000.0
                       minimum: 0.0
@@ -133,7 +133,7 @@ spec:
             status:
               properties:
                 clusters:
-                  description: Number of Clusters that it covers. The condition CoversClusters is False if there is none.
+                  description: Number of Clusters that this object covers. The condition CoversClusters is False if there is none.
                   format: int32
                   type: integer
                 conditions:

@@ -39,13 +39,13 @@ spec:
                   minProperties: 1
                   properties:
                     caBundle:
-                      description: "Authorities of the extension's certificate, as Base64 of PEM. Default those of Java."
+                      description: "CA certificates that verify the extension, as base64-encoded PEM. Defaults to the Java trust store."
                       format: byte
                       maxLength: 51200
                       minLength: 1
                       type: string
                     service:
-                      description: "The extension's Service in the host cluster, in place of url."
+                      description: The extension's Service in the host cluster. Mutually exclusive with url.
                       properties:
                         name:
                           description: Name of the Service.
@@ -58,7 +58,7 @@ spec:
                           minLength: 1
                           type: string
                         path:
-                          description: The beginning of the path of every call.
+                          description: Path prefix of every call.
                           maxLength: 512
                           minLength: 1
                           type: string
@@ -71,13 +71,13 @@ spec:
                         - namespace
                       type: object
                     url:
-                      description: "Address of the extension, beginning with https://, in place of service."
+                      description: "URL of the extension, beginning with https://. Mutually exclusive with service."
                       maxLength: 512
                       minLength: 1
                       type: string
                   type: object
                 namespaceSelector:
-                  description: Selects the namespaces whose Clusters and classes it serves. Default all.
+                  description: Selects the namespaces whose Clusters and ClusterClasses the extension serves. Default all.
                   properties:
                     matchExpressions:
                       items:
@@ -158,18 +158,18 @@ spec:
                   items:
                     properties:
                       failurePolicy:
-                        description: Ignore lets a call without an answer pass. An answer of Failure never passes.
+                        description: "With Ignore, a call that gets no response is ignored. A Failure response is never ignored."
                         enum:
                           - Ignore
                           - Fail
                         type: string
                       name:
-                        description: "The handler's own name, a dot, and the name of the ExtensionConfig."
+                        description: "Name of the handler, as HANDLER.EXTENSIONCONFIG."
                         maxLength: 512
                         minLength: 1
                         type: string
                       requestHook:
-                        description: The hook that it answers.
+                        description: The hook that the handler implements.
                         properties:
                           apiVersion:
                             description: Group and version of the hook.
@@ -186,7 +186,7 @@ spec:
                           - hook
                         type: object
                       timeoutSeconds:
-                        description: "Longest time of a call, in seconds."
+                        description: "Timeout of a call, in seconds."
                         format: int32
                         minimum: 1.0
                         type: integer

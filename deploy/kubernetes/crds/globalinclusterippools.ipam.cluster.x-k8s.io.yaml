@@ -48,17 +48,17 @@ spec:
                   minItems: 1
                   type: array
                 allocateReservedIPAddresses:
-                  description: "Whether claims may get the network's first address, and the broadcast address of IPv4."
+                  description: Whether the network's first address and the IPv4 broadcast address may be allocated.
                   type: boolean
                 excludedAddresses:
-                  description: Addresses and ranges that no claim gets.
+                  description: Addresses and ranges that are never allocated.
                   items:
                     maxLength: 100
                     type: string
                   maxItems: 1000
                   type: array
                 gateway:
-                  description: The network's gateway. No claim gets this address.
+                  description: The network's gateway. This address is never allocated.
                   maxLength: 39
                   type: string
                 prefix:
@@ -74,22 +74,22 @@ spec:
             status:
               properties:
                 ipAddresses:
-                  description: Numbers of addresses. None is higher than 2^63 - 1.
+                  description: "Address counts, each capped at 2^63 - 1."
                   properties:
                     free:
-                      description: Addresses that no claim has.
+                      description: Number of unallocated addresses.
                       format: int64
                       type: integer
                     outOfRange:
-                      description: Used addresses that the pool no longer contains.
+                      description: Number of allocated addresses that are no longer in the pool's ranges.
                       format: int64
                       type: integer
                     total:
-                      description: Addresses that claims can get.
+                      description: Total number of allocatable addresses.
                       format: int64
                       type: integer
                     used:
-                      description: Addresses that claims have.
+                      description: Number of allocated addresses.
                       format: int64
                       type: integer
                   type: object

@@ -71,7 +71,7 @@ spec:
                   type: object
                   x-kubernetes-map-type: atomic
                 credentials:
-                  description: Login for the repository or registry.
+                  description: Credentials for the repository or registry.
                   properties:
                     key:
                       description: Key in the Secret. Default config.json.
@@ -103,19 +103,19 @@ spec:
                   description: Options for Helm.
                   properties:
                     atomic:
-                      description: Helm takes a failed installation or upgrade back. It implies wait.
+                      description: Rolls back a failed installation or upgrade. Implies wait.
                       type: boolean
                     dependencyUpdate:
-                      description: "Not supported: true is refused."
+                      description: "Not supported: true is rejected."
                       type: boolean
                     disableHooks:
-                      description: "Not supported: true is refused."
+                      description: "Not supported: true is rejected."
                       type: boolean
                     disableOpenAPIValidation:
                       description: Helm does not check the objects against the cluster's schemas.
                       type: boolean
                     enableClientCache:
-                      description: "Has no effect: downloaded charts are always kept for some minutes."
+                      description: "Has no effect: downloaded charts are always cached for a few minutes."
                       type: boolean
                     install:
                       description: Options for an installation.
@@ -124,20 +124,20 @@ spec:
                           description: Creates the release's namespace. Default true.
                           type: boolean
                         includeCRDs:
-                          description: "Not supported: true is refused."
+                          description: "Not supported: true is rejected."
                           type: boolean
                       type: object
                     options:
-                      description: "Upstream's name for the notes of subcharts. Not supported: true is refused."
+                      description: "Upstream's option for rendering the notes of subcharts. Not supported: true is rejected."
                       type: boolean
                     skipCRDs:
-                      description: Leaves out the chart's folder crds.
+                      description: Skips the CRDs in the chart's crds directory.
                       type: boolean
                     takeOwnership:
-                      description: "Not supported: true is refused."
+                      description: "Not supported: true is rejected."
                       type: boolean
                     timeout:
-                      description: "Time for hooks and for waiting, from 1s to 1h. Default 10m."
+                      description: "Timeout for hooks and for waiting, from 1s to 1h. Default 10m."
                       format: duration
                       maxLength: 63
                       type: string
@@ -145,11 +145,11 @@ spec:
                       description: Options for an uninstall.
                       properties:
                         description:
-                          description: "Not supported: any text is refused."
+                          description: "Not supported: any value is rejected."
                           maxLength: 1024
                           type: string
                         keepHistory:
-                          description: Keeps the revisions until the next installation.
+                          description: "Keeps the release history after an uninstall, until the next installation."
                           type: boolean
                       type: object
                     upgrade:
@@ -162,32 +162,32 @@ spec:
                           description: Replaces objects instead of patching them.
                           type: boolean
                         maxHistory:
-                          description: Revisions that are kept; 0 keeps all. Default 10.
+                          description: Number of release revisions to keep; 0 keeps all. Default 10.
                           format: int32
                           minimum: 0.0
                           type: integer
                         recreate:
-                          description: "Not supported: true is refused."
+                          description: "Not supported: true is rejected."
                           type: boolean
                         resetThenReuseValues:
                           description: "Like reuseValues, with the defaults of the new chart."
                           type: boolean
                         resetValues:
-                          description: "Drops the values of the last revision, as is the default."
+                          description: "Discards the values of the last revision, which is also the default behavior."
                           type: boolean
                         reuseValues:
                           description: Merges the values into those of the last revision.
                           type: boolean
                       type: object
                     wait:
-                      description: The release is ready only when its workloads are.
+                      description: Whether the release counts as ready only when its workloads are ready.
                       type: boolean
                     waitForJobs:
                       description: "With wait, the release's Jobs must also be complete."
                       type: boolean
                   type: object
                 reconcileStrategy:
-                  description: InstallOnce neither upgrades nor uninstalls. Default Continuous. Immutable.
+                  description: "With InstallOnce, the release is never upgraded or uninstalled. Default Continuous. Immutable."
                   enum:
                     - ""
                     - Continuous
@@ -198,12 +198,12 @@ spec:
                   maxLength: 53
                   type: string
                 repoURL:
-                  description: "URL of the chart repository, or oci:// and the registry's path above the chart."
+                  description: "URL of the chart repository, or oci:// and the registry path without the chart name."
                   maxLength: 1024
                   minLength: 1
                   type: string
                 tlsConfig:
-                  description: Trust in the certificate of the repository or registry.
+                  description: How the TLS certificate of the repository or registry is verified.
                   properties:
                     caSecret:
                       description: Secret with the trusted certificates in its key ca.crt.
@@ -221,7 +221,7 @@ spec:
                         - name
                       type: object
                     insecureSkipTLSVerify:
-                      description: Accepts any certificate of the repository's own host.
+                      description: Skips TLS certificate verification for the repository's own host.
                       type: boolean
                   type: object
                 valuesFrom:
@@ -244,11 +244,11 @@ spec:
                   maxItems: 16
                   type: array
                 valuesTemplate:
-                  description: "Values in YAML, as a Go template over .Cluster, .ControlPlane and .InfraCluster."
+                  description: "Helm values in YAML, as a Go template that can use .Cluster, .ControlPlane and .InfraCluster."
                   maxLength: 262144
                   type: string
                 version:
-                  description: "Version of the chart, or a range. Default: the newest. It is resolved once."
+                  description: "Version of the chart, or a version range, which is resolved only once. Default: the newest."
                   maxLength: 128
                   type: string
               required:

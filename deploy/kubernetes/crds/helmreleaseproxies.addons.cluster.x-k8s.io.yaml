@@ -147,7 +147,7 @@ spec:
                   format: int32
                   type: integer
                 status:
-                  description: Is pending or failed until the last change is deployed.
+                  description: "Status of the release: pending or failed until the last change is deployed."
                   type: string
                 version:
                   description: Version of the chart in that revision.

@@ -41,7 +41,7 @@ spec:
                   minLength: 1
                   type: string
                 poolRef:
-                  description: The pool from which the address comes.
+                  description: The IP pool from which the address is allocated.
                   properties:
                     apiGroup:
                       description: API group of the pool.
@@ -70,7 +70,7 @@ spec:
               minProperties: 1
               properties:
                 addressRef:
-                  description: The IPAddress that the claim has got.
+                  description: The IPAddress allocated to the claim.
                   properties:
                     name:
                       description: Name of the object.

@@ -41,7 +41,7 @@ spec:
                   minLength: 1
                   type: string
                 claimRef:
-                  description: The claim that has the address.
+                  description: The claim to which the address is allocated.
                   properties:
                     name:
                       description: Name of the object.
@@ -57,7 +57,7 @@ spec:
                   minLength: 1
                   type: string
                 poolRef:
-                  description: The pool from which the address comes.
+                  description: The IP pool from which the address is allocated.
                   properties:
                     apiGroup:
                       description: API group of the pool.

@@ -220,7 +220,7 @@ spec:
                       minLength: 1
                       type: string
                     controlPlaneEndpoint:
-                      description: Address of the API server as host:port; that of the Cluster when absent.
+                      description: Address of the API server as host:port. Defaults to the Cluster's endpoint.
                       maxLength: 512
                       minLength: 1
                       type: string
@@ -396,7 +396,7 @@ spec:
                       minProperties: 1
                       properties:
                         external:
-                          description: etcd runs elsewhere; excludes local.
+                          description: etcd runs elsewhere; mutually exclusive with local.
                           properties:
                             caFile:
                               description: File with the certificate authority of etcd.
@@ -786,7 +786,7 @@ spec:
                             minLength: 1
                             type: string
                           diskLayout:
-                            description: Partitions in order; excludes layout.
+                            description: Partitions in order; mutually exclusive with layout.
                             items:
                               properties:
                                 partitionType:
@@ -810,7 +810,7 @@ spec:
                             minItems: 1
                             type: array
                           layout:
-                            description: True creates one partition over the whole disk; excludes diskLayout.
+                            description: True creates one partition over the whole disk; mutually exclusive with diskLayout.
                             type: boolean
                           overwrite:
                             description: Whether an existing partition table may be replaced.
@@ -849,7 +849,7 @@ spec:
                           - Template
                         type: string
                       contentFrom:
-                        description: Source of the content; excludes content.
+                        description: Source of the content; mutually exclusive with content.
                         properties:
                           secret:
                             description: Secret that contains the content.
@@ -923,7 +923,7 @@ spec:
                           type: boolean
                       type: object
                     version:
-                      description: Version of the Ignition config. Default 2.3; Fedora CoreOS needs 3.0 or later. Upstream lacks this field.
+                      description: Version of the Ignition config. Default 2.3; Fedora CoreOS needs 3.0 or later. This field does not exist in upstream Cluster API.
                       enum:
                         - "2.3"
                         - "3.0"
@@ -947,7 +947,7 @@ spec:
                             minLength: 1
                             type: string
                           expires:
-                            description: When the token expires; excludes ttlSeconds.
+                            description: When the token expires; mutually exclusive with ttlSeconds.
                             format: date-time
                             type: string
                           groups:
@@ -1135,7 +1135,7 @@ spec:
                       type: object
                   type: object
                 joinConfiguration:
-                  description: Settings of every further node.
+                  description: Settings of each node that joins after the first.
                   minProperties: 1
                   properties:
                     caCertPath:
@@ -1233,15 +1233,15 @@ spec:
                                   minProperties: 1
                                   properties:
                                     authProvider:
-                                      description: Authenticate with a provider plug-in.
+                                      description: Authenticate with a provider plugin.
                                       properties:
                                         config:
                                           additionalProperties:
                                             type: string
-                                          description: Settings of the plug-in.
+                                          description: Settings of the plugin.
                                           type: object
                                         name:
-                                          description: Name of the plug-in.
+                                          description: Name of the plugin.
                                           maxLength: 256
                                           minLength: 1
                                           type: string
@@ -1464,11 +1464,11 @@ spec:
                   minItems: 1
                   type: array
                 ntp:
-                  description: Time synchronisation of the host.
+                  description: Time synchronization (NTP) of the node.
                   minProperties: 1
                   properties:
                     enabled:
-                      description: Whether time synchronisation is enabled.
+                      description: Whether time synchronization is enabled.
                       type: boolean
                     servers:
                       description: Time servers.
@@ -1533,7 +1533,7 @@ spec:
                         minLength: 1
                         type: string
                       passwdFrom:
-                        description: Source of the password hash; excludes passwd.
+                        description: Source of the password hash; mutually exclusive with passwd.
                         properties:
                           secret:
                             description: Secret that contains the password hash.
@@ -1693,7 +1693,7 @@ spec:
                       type: object
                   type: object
                 initialization:
-                  description: "Steps of the first provisioning; once true, they stay true."
+                  description: "Initial provisioning milestones; once true, they stay true."
                   minProperties: 1
                   properties:
                     dataSecretCreated:

@@ -246,7 +246,7 @@ spec:
                           minLength: 1
                           type: string
                         controlPlaneEndpoint:
-                          description: Address of the API server as host:port; that of the Cluster when absent.
+                          description: Address of the API server as host:port. Defaults to the Cluster's endpoint.
                           maxLength: 512
                           minLength: 1
                           type: string
@@ -422,7 +422,7 @@ spec:
                           minProperties: 1
                           properties:
                             external:
-                              description: etcd runs elsewhere; excludes local.
+                              description: etcd runs elsewhere; mutually exclusive with local.
                               properties:
                                 caFile:
                                   description: File with the certificate authority of etcd.
@@ -812,7 +812,7 @@ spec:
                                 minLength: 1
                                 type: string
                               diskLayout:
-                                description: Partitions in order; excludes layout.
+                                description: Partitions in order; mutually exclusive with layout.
                                 items:
                                   properties:
                                     partitionType:
@@ -836,7 +836,7 @@ spec:
                                 minItems: 1
                                 type: array
                               layout:
-                                description: True creates one partition over the whole disk; excludes diskLayout.
+                                description: True creates one partition over the whole disk; mutually exclusive with diskLayout.
                                 type: boolean
                               overwrite:
                                 description: Whether an existing partition table may be replaced.
@@ -875,7 +875,7 @@ spec:
                               - Template
                             type: string
                           contentFrom:
-                            description: Source of the content; excludes content.
+                            description: Source of the content; mutually exclusive with content.
                             properties:
                               secret:
                                 description: Secret that contains the content.
@@ -949,7 +949,7 @@ spec:
                               type: boolean
                           type: object
                         version:
-                          description: Version of the Ignition config. Default 2.3; Fedora CoreOS needs 3.0 or later. Upstream lacks this field.
+                          description: Version of the Ignition config. Default 2.3; Fedora CoreOS needs 3.0 or later. This field does not exist in upstream Cluster API.
                           enum:
                             - "2.3"
                             - "3.0"
@@ -973,7 +973,7 @@ spec:
                                 minLength: 1
                                 type: string
                               expires:
-                                description: When the token expires; excludes ttlSeconds.
+                                description: When the token expires; mutually exclusive with ttlSeconds.
                                 format: date-time
                                 type: string
                               groups:
@@ -1161,7 +1161,7 @@ spec:
                           type: object
                       type: object
                     joinConfiguration:
-                      description: Settings of every further node.
+                      description: Settings of each node that joins after the first.
                       minProperties: 1
                       properties:
                         caCertPath:
@@ -1259,15 +1259,15 @@ spec:
                                       minProperties: 1
                                       properties:
                                         authProvider:
-                                          description: Authenticate with a provider plug-in.
+                                          description: Authenticate with a provider plugin.
                                           properties:
                                             config:
                                               additionalProperties:
                                                 type: string
-                                              description: Settings of the plug-in.
+                                              description: Settings of the plugin.
                                               type: object
                                             name:
-                                              description: Name of the plug-in.
+                                              description: Name of the plugin.
                                               maxLength: 256
                                               minLength: 1
                                               type: string
@@ -1490,11 +1490,11 @@ spec:
                       minItems: 1
                       type: array
                     ntp:
-                      description: Time synchronisation of the host.
+                      description: Time synchronization (NTP) of the node.
                       minProperties: 1
                       properties:
                         enabled:
-                          description: Whether time synchronisation is enabled.
+                          description: Whether time synchronization is enabled.
                           type: boolean
                         servers:
                           description: Time servers.
@@ -1559,7 +1559,7 @@ spec:
                             minLength: 1
                             type: string
                           passwdFrom:
-                            description: Source of the password hash; excludes passwd.
+                            description: Source of the password hash; mutually exclusive with passwd.
                             properties:
                               secret:
                                 description: Secret that contains the password hash.
@@ -1629,7 +1629,7 @@ spec:
                   description: Template of the Machines.
                   properties:
                     metadata:
-                      description: Labels and annotations of the objects made from this template.
+                      description: Labels and annotations of the objects created from this template.
                       minProperties: 1
                       properties:
                         annotations:
@@ -1769,11 +1769,11 @@ spec:
                   minProperties: 1
                   properties:
                     maxRetry:
-                      description: How often a replacement that fails in turn is replaced; no limit when absent.
+                      description: Maximum number of retries when a replacement Machine also fails; no limit when absent.
                       format: int32
                       type: integer
                     minHealthyPeriodSeconds:
-                      description: A replacement that stays healthy for this many seconds ends the series of retries. Default 3600.
+                      description: Seconds that a replacement Machine must stay healthy before the retry count is reset.
                       format: int32
                       minimum: 0.0
                       type: integer
@@ -1796,7 +1796,7 @@ spec:
                       format: date-time
                       type: string
                     before:
-                      description: Events before which Machines are replaced.
+                      description: "Replaces Machines ahead of certain events, such as certificate expiration."
                       minProperties: 1
                       properties:
                         certificatesExpiryDays:
@@ -1951,7 +1951,7 @@ spec:
                       type: object
                   type: object
                 initialization:
-                  description: "Steps of the first provisioning; once true, they stay true."
+                  description: "Initial provisioning milestones; once true, they stay true."
                   minProperties: 1
                   properties:
                     controlPlaneInitialized:

@@ -30,11 +30,11 @@ spec:
             spec:
               properties:
                 template:
-                  description: The KubeadmControlPlanes made from this template.
+                  description: The KubeadmControlPlanes created from this template.
                   minProperties: 1
                   properties:
                     metadata:
-                      description: Labels and annotations of the objects made from this template.
+                      description: Labels and annotations of the objects created from this template.
                       minProperties: 1
                       properties:
                         annotations:
@@ -239,7 +239,7 @@ spec:
                                   minLength: 1
                                   type: string
                                 controlPlaneEndpoint:
-                                  description: Address of the API server as host:port; that of the Cluster when absent.
+                                  description: Address of the API server as host:port. Defaults to the Cluster's endpoint.
                                   maxLength: 512
                                   minLength: 1
                                   type: string
@@ -415,7 +415,7 @@ spec:
                                   minProperties: 1
                                   properties:
                                     external:
-                                      description: etcd runs elsewhere; excludes local.
+                                      description: etcd runs elsewhere; mutually exclusive with local.
                                       properties:
                                         caFile:
                                           description: File with the certificate authority of etcd.
@@ -805,7 +805,7 @@ spec:
                                         minLength: 1
                                         type: string
                                       diskLayout:
-                                        description: Partitions in order; excludes layout.
+                                        description: Partitions in order; mutually exclusive with layout.
                                         items:
                                           properties:
                                             partitionType:
@@ -829,7 +829,7 @@ spec:
                                         minItems: 1
                                         type: array
                                       layout:
-                                        description: True creates one partition over the whole disk; excludes diskLayout.
+                                        description: True creates one partition over the whole disk; mutually exclusive with diskLayout.
                                         type: boolean
                                       overwrite:
                                         description: Whether an existing partition table may be replaced.
@@ -868,7 +868,7 @@ spec:
                                       - Template
                                     type: string
                                   contentFrom:
-                                    description: Source of the content; excludes content.
+                                    description: Source of the content; mutually exclusive with content.
                                     properties:
                                       secret:
                                         description: Secret that contains the content.
@@ -942,7 +942,7 @@ spec:
                                       type: boolean
                                   type: object
                                 version:
-                                  description: Version of the Ignition config. Default 2.3; Fedora CoreOS needs 3.0 or later. Upstream lacks this field.
+                                  description: Version of the Ignition config. Default 2.3; Fedora CoreOS needs 3.0 or later. This field does not exist in upstream Cluster API.
                                   enum:
                                     - "2.3"
                                     - "3.0"
@@ -966,7 +966,7 @@ spec:
                                         minLength: 1
                                         type: string
                                       expires:
-                                        description: When the token expires; excludes ttlSeconds.
+                                        description: When the token expires; mutually exclusive with ttlSeconds.
                                         format: date-time
                                         type: string
                                       groups:
@@ -1154,7 +1154,7 @@ spec:
                                   type: object
                               type: object
                             joinConfiguration:
-                              description: Settings of every further node.
+                              description: Settings of each node that joins after the first.
                               minProperties: 1
                               properties:
                                 caCertPath:
@@ -1252,15 +1252,15 @@ spec:
                                               minProperties: 1
                                               properties:
                                                 authProvider:
-                                                  description: Authenticate with a provider plug-in.
+                                                  description: Authenticate with a provider plugin.
                                                   properties:
                                                     config:
                                                       additionalProperties:
                                                         type: string
-                                                      description: Settings of the plug-in.
+                                                      description: Settings of the plugin.
                                                       type: object
                                                     name:
-                                                      description: Name of the plug-in.
+                                                      description: Name of the plugin.
                                                       maxLength: 256
                                                       minLength: 1
                                                       type: string
@@ -1483,11 +1483,11 @@ spec:
                               minItems: 1
                               type: array
                             ntp:
-                              description: Time synchronisation of the host.
+                              description: Time synchronization (NTP) of the node.
                               minProperties: 1
                               properties:
                                 enabled:
-                                  description: Whether time synchronisation is enabled.
+                                  description: Whether time synchronization is enabled.
                                   type: boolean
                                 servers:
                                   description: Time servers.
@@ -1552,7 +1552,7 @@ spec:
                                     minLength: 1
                                     type: string
                                   passwdFrom:
-                                    description: Source of the password hash; excludes passwd.
+                                    description: Source of the password hash; mutually exclusive with passwd.
                                     properties:
                                       secret:
                                         description: Secret that contains the password hash.
@@ -1623,7 +1623,7 @@ spec:
                           minProperties: 1
                           properties:
                             metadata:
-                              description: Labels and annotations of the objects made from this template.
+                              description: Labels and annotations of the objects created from this template.
                               minProperties: 1
                               properties:
                                 annotations:
@@ -1709,11 +1709,11 @@ spec:
                           minProperties: 1
                           properties:
                             maxRetry:
-                              description: How often a replacement that fails in turn is replaced; no limit when absent.
+                              description: Maximum number of retries when a replacement Machine also fails; no limit when absent.
                               format: int32
                               type: integer
                             minHealthyPeriodSeconds:
-                              description: A replacement that stays healthy for this many seconds ends the series of retries. Default 3600.
+                              description: Seconds that a replacement Machine must stay healthy before the retry count is reset.
                               format: int32
                               minimum: 0.0
                               type: integer
@@ -1732,7 +1732,7 @@ spec:
                               format: date-time
                               type: string
                             before:
-                              description: Events before which Machines are replaced.
+                              description: "Replaces Machines ahead of certain events, such as certificate expiration."
                               minProperties: 1
                               properties:
                                 certificatesExpiryDays:

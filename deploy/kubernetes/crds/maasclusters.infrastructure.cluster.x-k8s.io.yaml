@@ -52,11 +52,11 @@ spec:
                     - port
                   type: object
                 dnsDomain:
-                  description: Domain of MAAS for the API server's name.
+                  description: MAAS domain for the API server's DNS name.
                   minLength: 1
                   type: string
                 failureDomains:
-                  description: Availability zones of MAAS for control plane Machines.
+                  description: MAAS availability zones for control plane Machines.
                   items:
                     type: string
                   type: array
@@ -165,7 +165,7 @@ spec:
                     type: object
                   type: array
                 initialization:
-                  description: "Steps of the first provisioning; once true, they stay true."
+                  description: "Progress of the initial provisioning. Once true, a field stays true."
                   properties:
                     provisioned:
                       description: The infrastructure has been provisioned; stays true.
@@ -175,7 +175,7 @@ spec:
                   description: Network resources that exist.
                   properties:
                     dnsName:
-                      description: Name of the API server in the DNS of MAAS.
+                      description: DNS name of the API server in MAAS.
                       type: string
                   type: object
                 ready:

@@ -27,10 +27,10 @@ spec:
             spec:
               properties:
                 template:
-                  description: The objects made from this template.
+                  description: The objects created from this template.
                   properties:
                     metadata:
-                      description: Labels and annotations of the objects made from this template.
+                      description: Labels and annotations of the objects created from this template.
                       properties:
                         annotations:
                           additionalProperties:
@@ -62,11 +62,11 @@ spec:
                             - port
                           type: object
                         dnsDomain:
-                          description: Domain of MAAS for the API server's name.
+                          description: MAAS domain for the API server's DNS name.
                           minLength: 1
                           type: string
                         failureDomains:
-                          description: Availability zones of MAAS for control plane Machines.
+                          description: MAAS availability zones for control plane Machines.
                           items:
                             type: string
                           type: array

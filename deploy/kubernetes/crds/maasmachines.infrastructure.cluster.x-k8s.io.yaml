@@ -43,7 +43,7 @@ spec:
                   description: Whether the system runs from memory and does not use the disks.
                   type: boolean
                 failureDomain:
-                  description: Availability zone of MAAS for the machine.
+                  description: MAAS availability zone for the machine.
                   type: string
                 image:
                   description: "Image to deploy: the name of a custom image, or system/series."
@@ -124,7 +124,7 @@ spec:
                       type: array
                   type: object
                 systemID:
-                  description: MAAS' identifier of the machine; set by the provider.
+                  description: MAAS system ID of the machine; set by the provider.
                   type: string
                 tags:
                   description: Tags that the machine must have.
@@ -202,7 +202,7 @@ spec:
                     - type
                   x-kubernetes-list-type: map
                 dnsAttached:
-                  description: Whether the API server's name points to this machine.
+                  description: Whether the API server's DNS name points to this machine.
                   type: boolean
                 failureMessage:
                   description: Message of a failure that needs manual repair.
@@ -214,14 +214,14 @@ spec:
                   description: Host name of the machine in MAAS.
                   type: string
                 initialization:
-                  description: "Steps of the first provisioning; once true, they stay true."
+                  description: "Progress of the initial provisioning. Once true, a field stays true."
                   properties:
                     provisioned:
                       description: The machine has been provisioned; stays true.
                       type: boolean
                   type: object
                 machinePowered:
-                  description: Whether the machine is switched on.
+                  description: Whether the machine is powered on.
                   type: boolean
                 machineState:
                   description: State of the machine in MAAS.

@@ -27,10 +27,10 @@ spec:
             spec:
               properties:
                 template:
-                  description: The objects made from this template.
+                  description: The objects created from this template.
                   properties:
                     metadata:
-                      description: Labels and annotations of the objects made from this template.
+                      description: Labels and annotations of the objects created from this template.
                       properties:
                         annotations:
                           additionalProperties:
@@ -51,7 +51,7 @@ spec:
                           description: Whether the system runs from memory and does not use the disks.
                           type: boolean
                         failureDomain:
-                          description: Availability zone of MAAS for the machine.
+                          description: MAAS availability zone for the machine.
                           type: string
                         image:
                           description: "Image to deploy: the name of a custom image, or system/series."
@@ -132,7 +132,7 @@ spec:
                               type: array
                           type: object
                         systemID:
-                          description: MAAS' identifier of the machine; set by the provider.
+                          description: MAAS system ID of the machine; set by the provider.
                           type: string
                         tags:
                           description: Tags that the machine must have.

@@ -81,10 +81,10 @@ spec:
                   format: int32
                   type: integer
                 template:
-                  description: "Template of the Machines. It names one infrastructure pool and one bootstrap configuration, not templates."
+                  description: "Template of the Machines. It references one infrastructure pool and one bootstrap configuration, not templates."
                   properties:
                     metadata:
-                      description: Labels and annotations of the objects made from this template.
+                      description: Labels and annotations of the objects created from this template.
                       minProperties: 1
                       properties:
                         annotations:
@@ -102,7 +102,7 @@ spec:
                       description: Spec of the Machines.
                       properties:
                         bootstrap:
-                          description: "Source of the bootstrap data, with which the host becomes a Node."
+                          description: "Source of the bootstrap data, with which the instance becomes a Node."
                           properties:
                             configRef:
                               description: The object that generates the bootstrap data.
@@ -161,12 +161,12 @@ spec:
                               type: integer
                           type: object
                         failureDomain:
-                          description: Failure domain for the host.
+                          description: Failure domain for the instance.
                           maxLength: 256
                           minLength: 1
                           type: string
                         infrastructureRef:
-                          description: The object that provides the host.
+                          description: The object that provides the instance.
                           properties:
                             apiGroup:
                               description: "API group of the object, without version."
@@ -197,7 +197,7 @@ spec:
                           minimum: 0.0
                           type: integer
                         providerID:
-                          description: Identifier of the host at its provider; connects the Machine with its Node.
+                          description: Identifier of the instance at its provider; connects the Machine with its Node.
                           maxLength: 512
                           minLength: 1
                           type: string
@@ -397,14 +397,14 @@ spec:
                       type: object
                   type: object
                 initialization:
-                  description: Steps of the first provisioning. They stay true.
+                  description: "Initial provisioning milestones; once true, they stay true."
                   minProperties: 1
                   properties:
                     bootstrapDataSecretCreated:
                       description: The bootstrap data exists.
                       type: boolean
                     infrastructureProvisioned:
-                      description: The group exists in the cloud.
+                      description: The scaling group exists in the cloud.
                       type: boolean
                   type: object
                 nodeRefs:

@@ -73,7 +73,7 @@ spec:
             spec:
               properties:
                 bootstrap:
-                  description: "Source of the bootstrap data, with which the host becomes a Node."
+                  description: "Source of the bootstrap data, with which the instance becomes a Node."
                   properties:
                     configRef:
                       description: The object that generates the bootstrap data.
@@ -132,12 +132,12 @@ spec:
                       type: integer
                   type: object
                 failureDomain:
-                  description: Failure domain for the host.
+                  description: Failure domain for the instance.
                   maxLength: 256
                   minLength: 1
                   type: string
                 infrastructureRef:
-                  description: The object that provides the host.
+                  description: The object that provides the instance.
                   properties:
                     apiGroup:
                       description: "API group of the object, without version."
@@ -168,7 +168,7 @@ spec:
                   minimum: 0.0
                   type: integer
                 providerID:
-                  description: Identifier of the host at its provider; connects the Machine with its Node.
+                  description: Identifier of the instance at its provider; connects the Machine with its Node.
                   maxLength: 512
                   minLength: 1
                   type: string
@@ -252,7 +252,7 @@ spec:
               minProperties: 1
               properties:
                 addresses:
-                  description: Addresses of the host.
+                  description: Addresses of the instance.
                   items:
                     properties:
                       address:
@@ -276,7 +276,7 @@ spec:
                   maxItems: 256
                   type: array
                 certificatesExpiryDate:
-                  description: Expiry of the host's API server certificate; control plane only.
+                  description: Expiry of the instance's API server certificate; control plane only.
                   format: date-time
                   type: string
                 conditions:
@@ -393,19 +393,19 @@ spec:
                       type: object
                   type: object
                 failureDomain:
-                  description: Failure domain of the host.
+                  description: Failure domain of the instance.
                   maxLength: 256
                   minLength: 1
                   type: string
                 initialization:
-                  description: "Steps of the first provisioning; once true, they stay true."
+                  description: "Initial provisioning milestones; once true, they stay true."
                   minProperties: 1
                   properties:
                     bootstrapDataSecretCreated:
                       description: The bootstrap data exists.
                       type: boolean
                     infrastructureProvisioned:
-                      description: The host exists.
+                      description: The instance exists.
                       type: boolean
                   type: object
                 lastUpdated:
@@ -454,7 +454,7 @@ spec:
                     - systemUUID
                   type: object
                 nodeRef:
-                  description: The Node of the host.
+                  description: The Node of the instance.
                   properties:
                     name:
                       description: Name of the Node.
@@ -471,7 +471,7 @@ spec:
                   minimum: 1.0
                   type: integer
                 phase:
-                  description: "Phase of the Machine, for people. Programs should read the conditions."
+                  description: "Phase of the Machine, for display. Programs should read the conditions."
                   enum:
                     - Pending
                     - Provisioning

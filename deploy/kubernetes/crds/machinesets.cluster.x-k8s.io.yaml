@@ -113,7 +113,7 @@ spec:
                   description: Template of the Machines.
                   properties:
                     metadata:
-                      description: Labels and annotations of the objects made from this template.
+                      description: Labels and annotations of the objects created from this template.
                       minProperties: 1
                       properties:
                         annotations:
@@ -131,7 +131,7 @@ spec:
                       description: Spec of the Machines.
                       properties:
                         bootstrap:
-                          description: "Source of the bootstrap data, with which the host becomes a Node."
+                          description: "Source of the bootstrap data, with which the instance becomes a Node."
                           properties:
                             configRef:
                               description: The object that generates the bootstrap data.
@@ -190,12 +190,12 @@ spec:
                               type: integer
                           type: object
                         failureDomain:
-                          description: Failure domain for the host.
+                          description: Failure domain for the instance.
                           maxLength: 256
                           minLength: 1
                           type: string
                         infrastructureRef:
-                          description: The object that provides the host.
+                          description: The object that provides the instance.
                           properties:
                             apiGroup:
                               description: "API group of the object, without version."
@@ -226,7 +226,7 @@ spec:
                           minimum: 0.0
                           type: integer
                         providerID:
-                          description: Identifier of the host at its provider; connects the Machine with its Node.
+                          description: Identifier of the instance at its provider; connects the Machine with its Node.
                           maxLength: 512
                           minLength: 1
                           type: string

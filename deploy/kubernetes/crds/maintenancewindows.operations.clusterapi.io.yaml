@@ -80,7 +80,7 @@ spec:
                   type: object
                   x-kubernetes-map-type: atomic
                 exclusions:
-                  description: Freezes. They win over every window of a selected Cluster.
+                  description: "Freezes: periods in which no Machine replacement may start. They override every window of a selected Cluster."
                   items:
                     properties:
                       from:
@@ -103,7 +103,7 @@ spec:
                   minLength: 1
                   type: string
                 windows:
-                  description: "Weekly times for replacements. Without any, only the exclusions count."
+                  description: "Weekly periods in which Machine replacements may start. If empty, only the exclusions apply."
                   items:
                     properties:
                       days:
@@ -122,12 +122,12 @@ spec:
                         minItems: 1
                         type: array
                       duration:
-                        description: "Elapsed time for which it stays open, from 1m to 7d."
+                        description: "How long the window stays open, in elapsed time, from 1m to 7d."
                         maxLength: 63
                         minLength: 1
                         type: string
                       start:
-                        description: "Local time at which it opens, such as 02:00."
+                        description: "Local time at which the window opens, such as 02:00."
                         maxLength: 8
                         minLength: 1
                         type: string
@@ -143,11 +143,11 @@ spec:
             status:
               properties:
                 closesAt:
-                  description: When it closes next. Absent if it stays open.
+                  description: When the window closes next. Absent if it stays open.
                   format: date-time
                   type: string
                 clusters:
-                  description: Number of Clusters that it covers. The condition CoversClusters is False if there is none.
+                  description: Number of Clusters that this object covers. The condition CoversClusters is False if there is none.
                   format: int32
                   type: integer
                 conditions:
@@ -196,10 +196,10 @@ spec:
                   format: int64
                   type: integer
                 open:
-                  description: Whether it lets a replacement begin.
+                  description: Whether the window currently allows a Machine replacement to start.
                   type: boolean
                 opensAt:
-                  description: When it opens next. Absent if it stays open.
+                  description: When the window opens next. Absent if it stays open.
                   format: date-time
                   type: string
               type: object

@@ -41,7 +41,7 @@ spec:
                       description: The OCI runtime specification from which containers start.
                       x-kubernetes-preserve-unknown-fields: true
                     config:
-                      description: TOML that nodeadm merges with its own.
+                      description: "containerd configuration in TOML, which nodeadm merges with its defaults."
                       type: string
                   type: object
                 diskSetup:
@@ -104,7 +104,7 @@ spec:
                             minLength: 1
                             type: string
                           diskLayout:
-                            description: Partitions in order; excludes layout.
+                            description: Partitions in order; mutually exclusive with layout.
                             items:
                               properties:
                                 partitionType:
@@ -128,7 +128,7 @@ spec:
                             minItems: 1
                             type: array
                           layout:
-                            description: True creates one partition over the whole disk; excludes diskLayout.
+                            description: True creates one partition over the whole disk; mutually exclusive with diskLayout.
                             type: boolean
                           overwrite:
                             description: Whether an existing partition table may be replaced.
@@ -172,7 +172,7 @@ spec:
                           - Template
                         type: string
                       contentFrom:
-                        description: Source of the content; excludes content.
+                        description: Source of the content; mutually exclusive with content.
                         properties:
                           secret:
                             description: Secret that contains the content.
@@ -225,10 +225,10 @@ spec:
                   description: Settings of the kubelet.
                   properties:
                     config:
-                      description: "Fields of a KubeletConfiguration, which nodeadm merges with its own."
+                      description: "Fields of a KubeletConfiguration, which nodeadm merges with its defaults."
                       x-kubernetes-preserve-unknown-fields: true
                     flags:
-                      description: Further arguments of the kubelet.
+                      description: Additional kubelet arguments.
                       items:
                         type: string
                       type: array
@@ -246,7 +246,7 @@ spec:
                   minProperties: 1
                   properties:
                     enabled:
-                      description: Whether time synchronisation is enabled.
+                      description: Whether time synchronization is enabled.
                       type: boolean
                     servers:
                       description: Time servers.
@@ -299,7 +299,7 @@ spec:
                         minLength: 1
                         type: string
                       passwdFrom:
-                        description: Source of the password hash; excludes passwd.
+                        description: Source of the password hash; mutually exclusive with passwd.
                         properties:
                           secret:
                             description: Secret that contains the password hash.
@@ -392,7 +392,7 @@ spec:
                   description: Secret with the bootstrap data.
                   type: string
                 initialization:
-                  description: The same fact in the newer contract.
+                  description: "Initialization status, as defined by the Cluster API v1beta2 contract."
                   properties:
                     dataSecretCreated:
                       description: The bootstrap data exists.

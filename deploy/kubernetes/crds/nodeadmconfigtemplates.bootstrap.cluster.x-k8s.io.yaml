@@ -28,10 +28,10 @@ spec:
             spec:
               properties:
                 template:
-                  description: The objects made from this template.
+                  description: Template for the objects to create.
                   properties:
                     metadata:
-                      description: Labels and annotations of the objects made from this template.
+                      description: Labels and annotations of the objects created from this template.
                       properties:
                         annotations:
                           additionalProperties:
@@ -54,7 +54,7 @@ spec:
                               description: The OCI runtime specification from which containers start.
                               x-kubernetes-preserve-unknown-fields: true
                             config:
-                              description: TOML that nodeadm merges with its own.
+                              description: "containerd configuration in TOML, which nodeadm merges with its defaults."
                               type: string
                           type: object
                         diskSetup:
@@ -117,7 +117,7 @@ spec:
                                     minLength: 1
                                     type: string
                                   diskLayout:
-                                    description: Partitions in order; excludes layout.
+                                    description: Partitions in order; mutually exclusive with layout.
                                     items:
                                       properties:
                                         partitionType:
@@ -141,7 +141,7 @@ spec:
                                     minItems: 1
                                     type: array
                                   layout:
-                                    description: True creates one partition over the whole disk; excludes diskLayout.
+                                    description: True creates one partition over the whole disk; mutually exclusive with diskLayout.
                                     type: boolean
                                   overwrite:
                                     description: Whether an existing partition table may be replaced.
@@ -185,7 +185,7 @@ spec:
                                   - Template
                                 type: string
                               contentFrom:
-                                description: Source of the content; excludes content.
+                                description: Source of the content; mutually exclusive with content.
                                 properties:
                                   secret:
                                     description: Secret that contains the content.
@@ -238,10 +238,10 @@ spec:
                           description: Settings of the kubelet.
                           properties:
                             config:
-                              description: "Fields of a KubeletConfiguration, which nodeadm merges with its own."
+                              description: "Fields of a KubeletConfiguration, which nodeadm merges with its defaults."
                               x-kubernetes-preserve-unknown-fields: true
                             flags:
-                              description: Further arguments of the kubelet.
+                              description: Additional kubelet arguments.
                               items:
                                 type: string
                               type: array
@@ -259,7 +259,7 @@ spec:
                           minProperties: 1
                           properties:
                             enabled:
-                              description: Whether time synchronisation is enabled.
+                              description: Whether time synchronization is enabled.
                               type: boolean
                             servers:
                               description: Time servers.
@@ -312,7 +312,7 @@ spec:
                                 minLength: 1
                                 type: string
                               passwdFrom:
-                                description: Source of the password hash; excludes passwd.
+                                description: Source of the password hash; mutually exclusive with passwd.
                                 properties:
                                   secret:
                                     description: Secret that contains the password hash.

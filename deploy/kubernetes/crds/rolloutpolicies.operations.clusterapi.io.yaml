@@ -49,7 +49,7 @@ spec:
                   items:
                     properties:
                       status:
-                        description: "True, the default, or False."
+                        description: "Required status of the condition: True (the default) or False."
                         enum:
                           - "True"
                           - "False"
@@ -66,13 +66,13 @@ spec:
                   minItems: 1
                   type: array
                 maxFailures:
-                  description: Failed Clusters that do not stop the rollout yet. Default 0.
+                  description: Number of Clusters that may fail without stopping the rollout. Default 0.
                   format: int32
                   maximum: 100.0
                   minimum: 0.0
                   type: integer
                 progressDeadline:
-                  description: Time in which a Cluster must take its change and be healthy. Default 2h.
+                  description: Time within which a Cluster must complete its change and become healthy. Default 2h.
                   maxLength: 63
                   minLength: 1
                   type: string
@@ -81,13 +81,13 @@ spec:
                   items:
                     properties:
                       approval:
-                        description: "Automatic, the default, or Manual: each change then waits for an approval."
+                        description: "Automatic (the default) or Manual. With Manual, each change waits for approval."
                         enum:
                           - Automatic
                           - Manual
                         type: string
                       clusterSelector:
-                        description: Selects Clusters. An empty selector selects all that no earlier stage has.
+                        description: Selects Clusters. An empty selector selects all that are not in an earlier stage.
                         properties:
                           matchExpressions:
                             items:
@@ -115,7 +115,7 @@ spec:
                         anyOf:
                           - type: integer
                           - type: string
-                        description: "Clusters that change at once: 1 to 500, or a percentage, rounded up. Default 1."
+                        description: "Maximum number of Clusters that change at once: 1 to 500, or a percentage, rounded up. Default 1."
                         x-kubernetes-int-or-string: true
                       name:
                         description: Name of the stage.
@@ -140,7 +140,7 @@ spec:
             status:
               properties:
                 clusters:
-                  description: Number of Clusters that it covers. The condition CoversClusters is False if there is none.
+                  description: Number of Clusters that this object covers. The condition CoversClusters is False if there is none.
                   format: int32
                   type: integer
                 conditions:
@@ -190,7 +190,7 @@ spec:
                   minLength: 1
                   type: string
                 finishedAt:
-                  description: When the last rollout ended. Absent while one runs.
+                  description: When the last rollout ended. Absent while a rollout is in progress.
                   format: date-time
                   type: string
                 observedGeneration:
@@ -198,14 +198,14 @@ spec:
                   format: int64
                   type: integer
                 permits:
-                  description: The Clusters whose turn it is.
+                  description: The Clusters that are currently permitted to roll out their change.
                   items:
                     properties:
                       change:
-                        description: Id of the permitted change.
+                        description: ID of the permitted change.
                         type: string
                       grantedAt:
-                        description: When the permit was given.
+                        description: When the permit was issued.
                         format: date-time
                         type: string
                       name:
@@ -215,22 +215,22 @@ spec:
                         description: Namespace of the Cluster.
                         type: string
                       repair:
-                        description: "The change is to cure a broken Cluster, so no pre-flight holds it."
+                        description: "Whether the change is meant to repair a broken Cluster, so that pre-flight checks do not hold it."
                         type: boolean
                       stage:
                         description: Stage of the Cluster.
                         type: string
                       ticket:
-                        description: The request of the Cluster that this permit answers.
+                        description: The Cluster's rollout request for which this permit was issued.
                         type: string
                     type: object
                   type: array
                 problems:
-                  description: "The first 20 Clusters that failed, are unhealthy, or are held by a finding."
+                  description: "The first 20 Clusters that failed, are unhealthy, or are held by a pre-flight finding."
                   items:
                     properties:
                       message:
-                        description: What was found.
+                        description: Description of the problem.
                         type: string
                       name:
                         description: Name of the Cluster.
@@ -252,10 +252,10 @@ spec:
                   items:
                     properties:
                       changeToApprove:
-                        description: The id of the changes that lack an approval. An approval names it.
+                        description: ID of the changes that are awaiting approval. An approval must specify this ID.
                         type: string
                       clusters:
-                        description: "Its Clusters: the sum of upToDate, held, rolling, failed and skipped."
+                        description: "Number of Clusters in the stage: the sum of upToDate, held, rolling, failed and skipped."
                         format: int32
                         type: integer
                       failed:
@@ -263,7 +263,7 @@ spec:
                         format: int32
                         type: integer
                       held:
-                        description: Clusters whose change waits.
+                        description: Clusters whose change is held.
                         format: int32
                         type: integer
                       limit:
@@ -271,7 +271,7 @@ spec:
                         format: int32
                         type: integer
                       message:
-                        description: What the stage does or waits for.
+                        description: What the stage is doing or waiting for.
                         type: string
                       name:
                         description: Name of the stage.
@@ -280,15 +280,15 @@ spec:
                         description: "Empty, Waiting, AwaitingApproval, Rolling, Soaking, Failed or Complete."
                         type: string
                       rolling:
-                        description: Clusters that take their change.
+                        description: Clusters that are rolling out their change.
                         format: int32
                         type: integer
                       skipped:
-                        description: Clusters that the rollout leaves out.
+                        description: Clusters that the rollout skips.
                         format: int32
                         type: integer
                       soakUntil:
-                        description: "When the soak ends, if the stage stays healthy."
+                        description: "When the soak time ends, if the stage stays healthy."
                         format: date-time
                         type: string
                       upToDate:

@@ -42,7 +42,7 @@ spec:
                   description: How snapshots are encrypted.
                   properties:
                     secretName:
-                      description: The Secret whose entry keys has a key on each line. The first encrypts; all decrypt.
+                      description: Secret whose entry "keys" has one encryption key per line. The first key encrypts new snapshots; all keys can decrypt.
                       maxLength: 253
                       minLength: 1
                       type: string
@@ -50,10 +50,10 @@ spec:
                     - secretName
                   type: object
                 folder:
-                  description: "A folder below the operator's root for snapshots, in place of s3."
+                  description: A directory under the management plane's snapshot root directory. Mutually exclusive with s3.
                   properties:
                     name:
-                      description: Name of the folder.
+                      description: Name of the directory.
                       maxLength: 63
                       minLength: 1
                       type: string
@@ -61,7 +61,7 @@ spec:
                     - name
                   type: object
                 s3:
-                  description: "An S3-compatible bucket, in place of folder."
+                  description: An S3-compatible bucket. Mutually exclusive with folder.
                   properties:
                     bucket:
                       description: "Name of the bucket, which must exist."
@@ -69,7 +69,7 @@ spec:
                       minLength: 3
                       type: string
                     caBundle:
-                      description: "The server's authorities as PEM text. Default: those that Java trusts."
+                      description: "CA certificates of the server, as PEM. Defaults to the Java trust store."
                       maxLength: 65536
                       minLength: 1
                       type: string
@@ -82,13 +82,13 @@ spec:
                       description: "Puts the bucket into the URL's path, not into its host name."
                       type: boolean
                     prefix:
-                      description: "Folder in the bucket, such as backups/etcd. Default none."
+                      description: "Key prefix in the bucket, such as backups/etcd. Default none."
                       maxLength: 253
                       minLength: 1
                       pattern: "^[A-Za-z0-9][-A-Za-z0-9_.]*(/[A-Za-z0-9][-A-Za-z0-9_.]*)*$"
                       type: string
                     region:
-                      description: "Region for signatures. Default: that in the name of an endpoint of Amazon, else us-east-1."
+                      description: "Region for signing requests. Defaults to the region in an Amazon endpoint's host name, or else us-east-1."
                       maxLength: 63
                       minLength: 1
                       pattern: "^[-A-Za-z0-9_]+$"
@@ -157,7 +157,7 @@ spec:
                   minItems: 1
                   type: array
                 location:
-                  description: "The bucket or folder, as a short text."
+                  description: Short description of the bucket or directory.
                   maxLength: 1024
                   minLength: 1
                   type: string

@@ -50,7 +50,7 @@ spec:
                   minLength: 1
                   type: string
                 images:
-                  description: The images that will replace those which templates name.
+                  description: Machine images that will replace those in the templates.
                   items:
                     properties:
                       group:
@@ -59,12 +59,12 @@ spec:
                         minLength: 1
                         type: string
                       image:
-                        description: "The image, as the template would name it."
+                        description: "The image, in the form that the machine template uses."
                         maxLength: 1024
                         minLength: 1
                         type: string
                       version:
-                        description: "The version of the check, or one of via."
+                        description: "The version that this image is for: spec.version or one of spec.via."
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -81,12 +81,12 @@ spec:
                   minLength: 1
                   type: string
                 version:
-                  description: "The version for the whole cluster. Default: the declared versions."
+                  description: "Target Kubernetes version for the whole cluster. Default: the versions in the current specs."
                   maxLength: 253
                   minLength: 1
                   type: string
                 via:
-                  description: "Versions on the way to version, whose images are checked too."
+                  description: "Intermediate versions of the upgrade, whose images are also checked."
                   items:
                     type: string
                   maxItems: 10
@@ -155,15 +155,15 @@ spec:
                         maxLength: 512
                         type: string
                       object:
-                        description: Kind and name of the object that needs the remedy.
+                        description: Kind and name of the object that needs to be fixed.
                         maxLength: 512
                         type: string
                       remedy:
-                        description: What to do.
+                        description: How to fix the problem.
                         maxLength: 512
                         type: string
                       result:
-                        description: Failed and Unknown hold a Cluster under a RolloutPolicy.
+                        description: "Result of the check. Under a RolloutPolicy, Failed and Unknown hold the Cluster's change."
                         enum:
                           - Passed
                           - Skipped
@@ -186,7 +186,7 @@ spec:
                   format: int64
                   type: integer
                 run:
-                  description: The spec.run of the last run that ended.
+                  description: Value of spec.run for the last completed run.
                   maxLength: 253
                   minLength: 1
                   type: string

@@ -27,10 +27,10 @@ spec:
             spec:
               properties:
                 allowedNamespaces:
-                  description: Namespaces whose clusters may use the identity; absent for none.
+                  description: Namespaces whose clusters may use the identity; none when absent.
                   properties:
                     selector:
-                      description: Labels of the namespaces; empty for all.
+                      description: Selects namespaces by label; all when empty.
                       properties:
                         matchExpressions:
                           items:

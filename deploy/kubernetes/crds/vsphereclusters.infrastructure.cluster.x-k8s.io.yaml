@@ -43,7 +43,7 @@ spec:
             spec:
               properties:
                 clusterModules:
-                  description: Cluster modules that keep machines on different hosts; set by the provider.
+                  description: Cluster modules that keep machines on different ESXi hosts; set by the provider.
                   items:
                     properties:
                       controlPlane:
@@ -67,7 +67,7 @@ spec:
                   maxItems: 512
                   type: array
                 controlPlaneEndpoint:
-                  description: "Address of the API server. Required, since the provider creates none."
+                  description: "Address of the API server. Required, because the provider does not create a load balancer."
                   minProperties: 1
                   properties:
                     host:
@@ -83,7 +83,7 @@ spec:
                       type: integer
                   type: object
                 disableClusterModule:
-                  description: Whether to create no cluster modules.
+                  description: Whether to disable the creation of cluster modules.
                   type: boolean
                 failureDomainSelector:
                   description: "Selects deployment zones by label; none when absent, all when empty."
@@ -111,7 +111,7 @@ spec:
                   type: object
                   x-kubernetes-map-type: atomic
                 identityRef:
-                  description: Identity with which vCenter is called; the provider's own account when absent.
+                  description: Identity used to authenticate to vCenter; the provider's default credentials when absent.
                   properties:
                     kind:
                       description: Kind of the identity.
@@ -134,7 +134,7 @@ spec:
                   minLength: 1
                   type: string
                 thumbprint:
-                  description: "SHA-1 or SHA-256 fingerprint of the vCenter's certificate; when empty, a trusted authority must have signed it."
+                  description: "SHA-1 or SHA-256 fingerprint of the vCenter's certificate; when empty, a trusted CA must have signed it."
                   maxLength: 1024
                   type: string
               required:
@@ -255,7 +255,7 @@ spec:
                     - name
                   x-kubernetes-list-type: map
                 initialization:
-                  description: "Steps of the first provisioning; once true, they stay true."
+                  description: "Progress of the initial provisioning. Once true, a field stays true."
                   minProperties: 1
                   properties:
                     provisioned:

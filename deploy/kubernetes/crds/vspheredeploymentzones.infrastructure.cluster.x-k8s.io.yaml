@@ -35,7 +35,7 @@ spec:
               properties:
                 controlPlane:
                   default: true
-                  description: Whether control plane Machines may run there.
+                  description: Whether control plane Machines may run in this zone.
                   type: boolean
                 failureDomain:
                   description: Name of the VSphereFailureDomain.
@@ -154,7 +154,7 @@ spec:
                       type: object
                   type: object
                 ready:
-                  description: Whether all objects exist that the zone names.
+                  description: Whether all vCenter objects that the zone references exist.
                   type: boolean
               type: object
             apiVersion:

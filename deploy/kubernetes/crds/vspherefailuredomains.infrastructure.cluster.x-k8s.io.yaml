@@ -52,7 +52,7 @@ spec:
                     - type
                   type: object
                 topology:
-                  description: Place of the failure domain in the inventory.
+                  description: Location of the failure domain in the vCenter inventory.
                   properties:
                     computeCluster:
                       description: Compute cluster.
@@ -65,12 +65,12 @@ spec:
                       minLength: 1
                       type: string
                     datastore:
-                      description: Datastore of its machines.
+                      description: Datastore of the machines in this failure domain.
                       maxLength: 2048
                       minLength: 1
                       type: string
                     hosts:
-                      description: Hosts to which the machines are bound.
+                      description: ESXi hosts on which the machines must run.
                       properties:
                         hostGroupName:
                           description: Group of hosts.
@@ -87,11 +87,11 @@ spec:
                         - vmGroupName
                       type: object
                     networkConfigurations:
-                      description: Networks of its machines with their settings.
+                      description: "Networks of the machines in this failure domain, with their settings."
                       items:
                         properties:
                           addressesFromPools:
-                            description: Pools from which the addresses come.
+                            description: IP pools from which addresses are allocated.
                             items:
                               properties:
                                 apiGroup:
@@ -120,7 +120,7 @@ spec:
                             maxItems: 128
                             type: array
                           dhcp4:
-                            description: IPv4 address by DHCP; not together with IPv4 ipAddrs.
+                            description: Whether to use DHCP for IPv4. Cannot be combined with IPv4 addresses in ipAddrs.
                             type: boolean
                           dhcp4Overrides:
                             description: Which settings the guest takes from DHCP for IPv4.
@@ -159,7 +159,7 @@ spec:
                                 type: string
                             type: object
                           dhcp6:
-                            description: IPv6 address by DHCP; not together with IPv6 ipAddrs.
+                            description: Whether to use DHCP for IPv6. Cannot be combined with IPv6 addresses in ipAddrs.
                             type: boolean
                           dhcp6Overrides:
                             description: Which settings the guest takes from DHCP for IPv6.
@@ -227,7 +227,7 @@ spec:
                         - networkName
                       x-kubernetes-list-type: map
                     networks:
-                      description: Networks of its machines.
+                      description: Networks of the machines in this failure domain.
                       items:
                         maxLength: 2048
                         minLength: 1

@@ -48,14 +48,14 @@ spec:
             spec:
               properties:
                 additionalDisksGiB:
-                  description: Sizes in GiB of the template's further disks.
+                  description: Sizes in GiB of the template's additional disks.
                   items:
                     format: int32
                     type: integer
                   maxItems: 128
                   type: array
                 cloneMode:
-                  description: "linkedClone shares the disk of a snapshot, fullClone copies it. A template without snapshot is always copied. Default linkedClone."
+                  description: "linkedClone shares the disk of a snapshot, fullClone copies it. A template without a snapshot is always copied. Default linkedClone."
                   enum:
                     - fullClone
                     - linkedClone
@@ -106,7 +106,7 @@ spec:
                     - name
                   x-kubernetes-list-type: map
                 datacenter:
-                  description: Name or inventory path of the datacenter; * stands for the only one.
+                  description: Name or inventory path of the datacenter; * selects the datacenter if there is only one.
                   maxLength: 2048
                   minLength: 1
                   type: string
@@ -120,18 +120,18 @@ spec:
                   minimum: 1.0
                   type: integer
                 folder:
-                  description: Name or inventory path of the folder; the datacenter's own when empty.
+                  description: Name or inventory path of the folder; the datacenter's root VM folder when empty.
                   maxLength: 2048
                   type: string
                 ftEncryptionMode:
-                  description: Encryption of fault tolerance.
+                  description: Encryption mode for Fault Tolerance traffic.
                   enum:
                     - ftEncryptionDisabled
                     - ftEncryptionOpportunistic
                     - ftEncryptionRequired
                   type: string
                 guestSoftPowerOffTimeoutSeconds:
-                  description: "How long trySoft waits for the guest, in seconds. Default 300."
+                  description: "How long trySoft waits for the guest to shut down, in seconds. Default 300."
                   format: int32
                   minimum: 1.0
                   type: integer
@@ -146,7 +146,7 @@ spec:
                   minimum: 1.0
                   type: integer
                 migrateEncryption:
-                  description: Encryption of migration.
+                  description: Encryption mode for vMotion migration.
                   enum:
                     - disabled
                     - opportunistic
@@ -157,13 +157,13 @@ spec:
                   minProperties: 1
                   properties:
                     template:
-                      description: "Template of the name, with the variable {{ .machine.name }}. The name is cut after 63 characters."
+                      description: "Template of the name, with the variable {{ .machine.name }}. The name is truncated to 63 characters."
                       maxLength: 1024
                       minLength: 1
                       type: string
                   type: object
                 nestedHV:
-                  description: Whether the virtual machine can run virtual machines itself.
+                  description: Whether nested virtualization is enabled.
                   type: boolean
                 network:
                   description: Network devices and routes.
@@ -173,7 +173,7 @@ spec:
                       items:
                         properties:
                           addressesFromPools:
-                            description: Pools from which the addresses come.
+                            description: IP pools from which addresses are allocated.
                             items:
                               properties:
                                 apiGroup:
@@ -207,7 +207,7 @@ spec:
                             minLength: 1
                             type: string
                           dhcp4:
-                            description: IPv4 address by DHCP; not together with IPv4 ipAddrs.
+                            description: Whether to use DHCP for IPv4. Cannot be combined with IPv4 addresses in ipAddrs.
                             type: boolean
                           dhcp4Overrides:
                             description: Which settings the guest takes from DHCP for IPv4.
@@ -246,7 +246,7 @@ spec:
                                 type: string
                             type: object
                           dhcp6:
-                            description: IPv6 address by DHCP; not together with IPv6 ipAddrs.
+                            description: Whether to use DHCP for IPv6. Cannot be combined with IPv6 addresses in ipAddrs.
                             type: boolean
                           dhcp6Overrides:
                             description: Which settings the guest takes from DHCP for IPv6.
@@ -437,7 +437,7 @@ spec:
                   type: array
                 powerOffMode:
                   default: hard
-                  description: "How the virtual machine is switched off: hard cuts the power, soft asks the guest and waits, trySoft asks the guest and cuts the power after a timeout."
+                  description: "How the virtual machine is powered off: hard powers it off immediately, soft requests a guest shutdown and waits, and trySoft requests a guest shutdown and powers it off after a timeout."
                   enum:
                     - hard
                     - soft
@@ -449,7 +449,7 @@ spec:
                   minLength: 1
                   type: string
                 resourcePool:
-                  description: Name or inventory path of the resource pool; the only one when empty.
+                  description: Name or inventory path of the resource pool; can be empty if there is only one.
                   maxLength: 2048
                   type: string
                 resources:
@@ -495,7 +495,7 @@ spec:
                           x-kubernetes-int-or-string: true
                       type: object
                     shares:
-                      description: Weights when the host is short of a resource.
+                      description: "Shares: relative priority when the ESXi host is short of a resource."
                       minProperties: 1
                       properties:
                         cpu:
@@ -538,7 +538,7 @@ spec:
                   minLength: 1
                   type: string
                 thumbprint:
-                  description: "SHA-1 or SHA-256 fingerprint of the vCenter's certificate; when empty, a trusted authority must have signed it."
+                  description: "SHA-1 or SHA-256 fingerprint of the vCenter's certificate; when empty, a trusted CA must have signed it."
                   maxLength: 1024
                   type: string
               required:
@@ -666,7 +666,7 @@ spec:
                       type: object
                   type: object
                 initialization:
-                  description: "Steps of the first provisioning; once true, they stay true."
+                  description: "Progress of the initial provisioning. Once true, a field stays true."
                   minProperties: 1
                   properties:
                     provisioned:
@@ -674,7 +674,7 @@ spec:
                       type: boolean
                   type: object
                 network:
-                  description: State of its network devices.
+                  description: State of the virtual machine's network devices.
                   items:
                     properties:
                       connected:

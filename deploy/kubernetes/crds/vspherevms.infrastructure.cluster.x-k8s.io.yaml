@@ -37,7 +37,7 @@ spec:
             spec:
               properties:
                 additionalDisksGiB:
-                  description: Sizes in GiB of the template's further disks.
+                  description: Sizes in GiB of the template's additional disks.
                   items:
                     format: int32
                     type: integer
@@ -60,7 +60,7 @@ spec:
                     - name
                   type: object
                 cloneMode:
-                  description: "linkedClone shares the disk of a snapshot, fullClone copies it. A template without snapshot is always copied. Default linkedClone."
+                  description: "linkedClone shares the disk of a snapshot, fullClone copies it. A template without a snapshot is always copied. Default linkedClone."
                   enum:
                     - fullClone
                     - linkedClone
@@ -111,7 +111,7 @@ spec:
                     - name
                   x-kubernetes-list-type: map
                 datacenter:
-                  description: Name or inventory path of the datacenter; * stands for the only one.
+                  description: Name or inventory path of the datacenter; * selects the datacenter if there is only one.
                   maxLength: 2048
                   minLength: 1
                   type: string
@@ -125,18 +125,18 @@ spec:
                   minimum: 1.0
                   type: integer
                 folder:
-                  description: Name or inventory path of the folder; the datacenter's own when empty.
+                  description: Name or inventory path of the folder; the datacenter's root VM folder when empty.
                   maxLength: 2048
                   type: string
                 ftEncryptionMode:
-                  description: Encryption of fault tolerance.
+                  description: Encryption mode for Fault Tolerance traffic.
                   enum:
                     - ftEncryptionDisabled
                     - ftEncryptionOpportunistic
                     - ftEncryptionRequired
                   type: string
                 guestSoftPowerOffTimeoutSeconds:
-                  description: "How long trySoft waits for the guest, in seconds. Default 300."
+                  description: "How long trySoft waits for the guest to shut down, in seconds. Default 300."
                   format: int32
                   minimum: 1.0
                   type: integer
@@ -151,14 +151,14 @@ spec:
                   minimum: 1.0
                   type: integer
                 migrateEncryption:
-                  description: Encryption of migration.
+                  description: Encryption mode for vMotion migration.
                   enum:
                     - disabled
                     - opportunistic
                     - required
                   type: string
                 nestedHV:
-                  description: Whether the virtual machine can run virtual machines itself.
+                  description: Whether nested virtualization is enabled.
                   type: boolean
                 network:
                   description: Network devices and routes.
@@ -168,7 +168,7 @@ spec:
                       items:
                         properties:
                           addressesFromPools:
-                            description: Pools from which the addresses come.
+                            description: IP pools from which addresses are allocated.
                             items:
                               properties:
                                 apiGroup:
@@ -202,7 +202,7 @@ spec:
                             minLength: 1
                             type: string
                           dhcp4:
-                            description: IPv4 address by DHCP; not together with IPv4 ipAddrs.
+                            description: Whether to use DHCP for IPv4. Cannot be combined with IPv4 addresses in ipAddrs.
                             type: boolean
                           dhcp4Overrides:
                             description: Which settings the guest takes from DHCP for IPv4.
@@ -241,7 +241,7 @@ spec:
                                 type: string
                             type: object
                           dhcp6:
-                            description: IPv6 address by DHCP; not together with IPv6 ipAddrs.
+                            description: Whether to use DHCP for IPv6. Cannot be combined with IPv6 addresses in ipAddrs.
                             type: boolean
                           dhcp6Overrides:
                             description: Which settings the guest takes from DHCP for IPv6.
@@ -432,14 +432,14 @@ spec:
                   type: array
                 powerOffMode:
                   default: hard
-                  description: "How the virtual machine is switched off: hard cuts the power, soft asks the guest and waits, trySoft asks the guest and cuts the power after a timeout."
+                  description: "How the virtual machine is powered off: hard powers it off immediately, soft requests a guest shutdown and waits, and trySoft requests a guest shutdown and powers it off after a timeout."
                   enum:
                     - hard
                     - soft
                     - trySoft
                   type: string
                 resourcePool:
-                  description: Name or inventory path of the resource pool; the only one when empty.
+                  description: Name or inventory path of the resource pool; can be empty if there is only one.
                   maxLength: 2048
                   type: string
                 resources:
@@ -485,7 +485,7 @@ spec:
                           x-kubernetes-int-or-string: true
                       type: object
                     shares:
-                      description: Weights when the host is short of a resource.
+                      description: "Shares: relative priority when the ESXi host is short of a resource."
                       minProperties: 1
                       properties:
                         cpu:
@@ -528,7 +528,7 @@ spec:
                   minLength: 1
                   type: string
                 thumbprint:
-                  description: "SHA-1 or SHA-256 fingerprint of the vCenter's certificate; when empty, a trusted authority must have signed it."
+                  description: "SHA-1 or SHA-256 fingerprint of the vCenter's certificate; when empty, a trusted CA must have signed it."
                   maxLength: 1024
                   type: string
               required:
@@ -646,16 +646,16 @@ spec:
                       type: object
                   type: object
                 host:
-                  description: Host of the virtual machine.
+                  description: ESXi host of the virtual machine.
                   maxLength: 1024
                   minLength: 1
                   type: string
                 moduleUUID:
-                  description: Cluster module that separates the machine from similar ones.
+                  description: Cluster module that keeps the machine on a different ESXi host from its peers.
                   maxLength: 2048
                   type: string
                 network:
-                  description: State of its network devices.
+                  description: State of the virtual machine's network devices.
                   items:
                     properties:
                       connected:
@@ -688,7 +688,7 @@ spec:
                   description: Whether the virtual machine runs and has its addresses.
                   type: boolean
                 retryAfter:
-                  description: Earliest time at which a failed task is repeated.
+                  description: Earliest time at which a failed task is retried.
                   format: date-time
                   type: string
                 snapshot:
