@@ -1,6 +1,6 @@
-# The annotation runbook is a path in the package and in the repository.
-# A process may count before its first scrape, which increase() misses. So some rules read process_uptime_seconds.
-# A service is named by the label pod on Kubernetes, and by the label capi_service elsewhere.
+# The runbook annotation is a path that is valid in both the package and the repository.
+# increase() misses increments before a process's first scrape, so some rules also check process_uptime_seconds.
+# The label pod identifies a service on Kubernetes, and the label capi_service does so elsewhere.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata: {name: capi, namespace: capi-system}
@@ -9,77 +9,77 @@ spec:
   - name: capi
     rules:
     - alert: CapiNoSingleLeader
-      # A Pod that no longer answers counts as 0 for 15 minutes.
+      # A Pod that can no longer be scraped counts as 0 for 15 minutes.
       expr: sum by (deployment) (label_replace(label_replace(capi_leading or 0 * max_over_time(capi_leading[15m]), "deployment", "$1", "pod", "(.+)-[^-]+-[^-]+"), "deployment", "$1", "capi_service", "(.+)")) != 1
       for: 1m
       labels: {severity: critical}
       annotations:
-        summary: "{{ $value }} processes of {{ $labels.deployment }} lead, and not one."
-        description: "See whether its processes run, and whether capi.postgres.url leads to a primary that answers."
+        summary: "{{ $labels.deployment }} has {{ $value }} leaders instead of one."
+        description: "Check that its processes are running, and that capi.postgres.url points to a reachable PostgreSQL primary."
         runbook: "docs/guide/runbooks.md#capinosingleleader"
     - alert: CapiRelayLags
       expr: min_over_time(capi_relay_lag[2m]) > 0 and delta(capi_relay_lag[2m]) >= 0
       for: 1m
       labels: {severity: warning}
       annotations:
-        summary: "{{ or $labels.pod $labels.instance }} does not publish its journal entries."
-        description: "Kafka may be away, or refuse a record: see the log."
+        summary: "{{ or $labels.pod $labels.instance }} is not publishing its changes to Kafka."
+        description: "Kafka may be unavailable, or may be rejecting a record. Check the service's log."
         runbook: "docs/guide/runbooks.md#capirelaylags"
     - alert: CapiClustersWait
       expr: min_over_time(capi_reconcile_waiting[10m]) > 0 and deriv(capi_reconcile_waiting[10m]) >= 0
       for: 5m
       labels: {severity: warning}
       annotations:
-        summary: "Clusters wait for a reconciliation by {{ or $labels.pod $labels.instance }}, and their number does not fall."
-        description: "See its CPU and the latency of PostgreSQL."
+        summary: "The queue of clusters waiting for reconciliation in {{ or $labels.pod $labels.instance }} is not shrinking."
+        description: "Check the service's CPU usage and the latency of PostgreSQL."
         runbook: "docs/guide/runbooks.md#capiclusterswait"
     - alert: CapiLinksWait
       expr: capi_links_waiting > 0
       for: 5m
       labels: {severity: warning}
       annotations:
-        summary: "{{ or $labels.pod $labels.instance }} has not checked {{ $value }} workload clusters since its start."
-        description: "See whether their API servers can be reached."
+        summary: "{{ or $labels.pod $labels.instance }} has not checked its connection to {{ $value }} workload clusters since it started."
+        description: "Check that the API servers of these clusters are reachable."
         runbook: "docs/guide/runbooks.md#capilinkswait"
     - alert: CapiPlanningFails
       expr: increase(capi_planning_faults_total[10m]) > 0 or (capi_planning_faults_total > 0 and on (job, instance) process_uptime_seconds < 600)
       for: 0m
       labels: {severity: warning}
       annotations:
-        summary: "{{ or $labels.pod $labels.instance }} cannot plan an object of kind {{ $labels.kind }}."
-        description: "The object has the reason InternalError, and the log the details."
+        summary: "{{ or $labels.pod $labels.instance }} failed to reconcile an object of kind {{ $labels.kind }}."
+        description: "The object reports the reason InternalError. Check the service's log for details."
         runbook: "docs/guide/runbooks.md#capiplanningfails"
     - alert: CapiDeadLetters
       expr: increase(capi_dlq_records_total[10m]) > 0 or (capi_dlq_records_total > 0 and on (job, instance) process_uptime_seconds < 600)
       for: 0m
       labels: {severity: warning}
       annotations:
-        summary: "{{ or $labels.pod $labels.instance }} could not read or apply a record."
-        description: "See ./capi dlq list."
+        summary: "{{ or $labels.pod $labels.instance }} could not read or apply a Kafka record."
+        description: "The record was copied to a dead-letter topic. Run './capi dlq list' to see the reason."
         runbook: "docs/guide/runbooks.md#capideadletters"
     - alert: CapiWritesConflict
       expr: rate(capi_transitions_conflicts_total[10m]) > 0.2 * rate(capi_transitions_total[10m])
       for: 30m
       labels: {severity: warning}
       annotations:
-        summary: "More than a fifth of the writes of {{ or $labels.pod $labels.instance }} conflict."
-        description: "Something writes the same objects all the time."
+        summary: "More than 20% of the writes in {{ or $labels.pod $labels.instance }} conflict with other writes."
+        description: "A client keeps writing the same objects. Check whether two tools set the same field."
         runbook: "docs/guide/runbooks.md#capiwritesconflict"
     - alert: CapiReconcilesIdly
       expr: rate(capi_reconcile_idle_total[10m]) > 0.9 * rate(capi_reconcile_total[10m]) and rate(capi_reconcile_total[10m]) > 10
       for: 30m
       labels: {severity: warning}
       annotations:
-        summary: "Nine of ten reconciliations of {{ or $labels.pod $labels.instance }} change nothing."
-        description: "Something triggers reconciliations without a change."
+        summary: "More than 90% of the reconciliations in {{ or $labels.pod $labels.instance }} change nothing."
+        description: "Reconciliations are triggered although nothing has changed. Check the service's log for a recurring error."
         runbook: "docs/guide/runbooks.md#capireconcilesidly"
     - alert: CapiOperationsAtLimit
       expr: min_over_time(capi_operations_in_flight[10m]) >= 64
       for: 0m
       labels: {severity: warning}
       annotations:
-        summary: "{{ or $labels.pod $labels.instance }} tries as many operations at once as capi.operations.at-once allows."
-        description: "The cloud may be slow or throttle."
+        summary: "{{ or $labels.pod $labels.instance }} has reached its limit of concurrent operations (capi.operations.at-once)."
+        description: "The cloud API may be slow or may be throttling requests."
         runbook: "docs/guide/runbooks.md#capioperationsatlimit"
     - alert: CapiAuditLost
       expr: increase(capi_audit_lost_total[10m]) > 0 or (capi_audit_lost_total > 0 and on (job, instance) process_uptime_seconds < 600)
@@ -87,50 +87,50 @@ spec:
       labels: {severity: warning}
       annotations:
         summary: "{{ or $labels.pod $labels.instance }} lost audit events."
-        description: "Kafka was away."
+        description: "The events could not be published to Kafka. Save them from the gateway's log."
         runbook: "docs/guide/runbooks.md#capiauditlost"
     - alert: CapiMoveOpen
       expr: capi_move_namespaces > 0
       for: 15m
       labels: {severity: critical}
       annotations:
-        summary: "{{ or $labels.pod $labels.instance }} does not manage the clusters of a move that has not ended."
-        description: "Run the same clusterctl move again, or add --abort."
+        summary: "{{ or $labels.pod $labels.instance }} is not reconciling some clusters, because a clusterctl move is unfinished."
+        description: "Run the same 'clusterctl move' command again to finish the move, or add --abort to cancel it."
         runbook: "docs/guide/runbooks.md#capimoveopen"
     - alert: CapiClustersHeld
       expr: capi_restore_held_clusters > 0
       for: 1h
       labels: {severity: warning}
       annotations:
-        summary: "{{ or $labels.pod $labels.instance }} does not manage the clusters that a restore has held."
-        description: "See clusterctl restore --status."
+        summary: "{{ or $labels.pod $labels.instance }} is not reconciling some clusters, because they are held after a restore of the management plane."
+        description: "Run 'clusterctl restore --status' to see why they are held."
         runbook: "docs/guide/runbooks.md#capiclustersheld"
     - alert: CapiCertificateEnds
       expr: capi_certificate_end_timestamp_seconds - time() < 30 * 24 * 3600
       for: 1h
       labels: {severity: warning}
       annotations:
-        summary: "A certificate of the cluster {{ $labels.cluster_namespace }}/{{ $labels.cluster_name }} ends within 30 days."
-        description: "See clusterctl get certificates -A --within 30."
+        summary: "A certificate of cluster {{ $labels.cluster_namespace }}/{{ $labels.cluster_name }} expires within 30 days."
+        description: "Run 'clusterctl get certificates -A --within 30' to find the certificate."
         runbook: "docs/guide/runbooks.md#capicertificateends"
     - alert: CapiCertificateNotRenewed
       expr: capi_certificate_end_timestamp_seconds - time() < 3 * 24 * 3600
       for: 15m
       labels: {severity: critical}
       annotations:
-        summary: "The certificate {{ $labels.certificate }} of the cluster {{ $labels.cluster_namespace }}/{{ $labels.cluster_name }} expires within 3 days, or has expired."
-        description: "See clusterctl get certificates -A --within 3."
+        summary: "Certificate {{ $labels.certificate }} of cluster {{ $labels.cluster_namespace }}/{{ $labels.cluster_name }} expires within 3 days, or has expired."
+        description: "Run 'clusterctl get certificates -A --within 3' for details."
         runbook: "docs/guide/runbooks.md#capicertificatenotrenewed"
     - alert: CapiClusterCaExpires
       expr: capi_certificate_end_timestamp_seconds{certificate=~"ca|etcd|proxy"} - time() < 90 * 24 * 3600
       for: 1h
       labels: {severity: warning}
       annotations:
-        summary: "A CA of the cluster {{ $labels.cluster_namespace }}/{{ $labels.cluster_name }} expires within 90 days."
-        description: "Only a rotation renews it. See clusterctl get certificates -A --within 90."
+        summary: "A CA of cluster {{ $labels.cluster_namespace }}/{{ $labels.cluster_name }} expires within 90 days."
+        description: "CAs are not renewed automatically and must be rotated. Run 'clusterctl get certificates -A --within 90' to find the CA."
         runbook: "docs/guide/runbooks.md#capiclustercaexpires"
     - alert: CapiPlaneCertificateExpires
-      # Operators of PostgreSQL may renew only a week ahead.
+      # PostgreSQL operators may renew a certificate only a week before it expires.
       expr: >-
         min by (certificate) (capi_plane_certificate_end_timestamp_seconds{certificate!~"capi.postgres.*"}) - time() < 21 * 24 * 3600
         or min by (certificate) (capi_plane_certificate_end_timestamp_seconds) - time() < 5 * 24 * 3600
@@ -138,35 +138,35 @@ spec:
       labels: {severity: critical}
       annotations:
         summary: "The management plane's certificate {{ $labels.certificate }} expires soon, or has expired."
-        description: "Its renewal has failed, or it is one that you renew yourself."
+        description: "Automatic renewal has failed, or you supplied this certificate and must renew it yourself."
         runbook: "docs/guide/runbooks.md#capiplanecertificateexpires"
     - alert: CapiSecretsLackTheirKey
       expr: capi_stored_secrets{line=~"removed|none"} > 0
       for: 1m
       labels: {severity: critical}
       annotations:
-        summary: "{{ $value }} stored Secrets need a key that capi.secrets.key-file lacks."
-        description: "Add the former key as a further line, and do not stop {{ or $labels.pod $labels.instance }} before that."
+        summary: "{{ $value }} stored Secrets are encrypted with a key that is missing from capi.secrets.key-file."
+        description: "Add the previous key to that file as an additional line. Do not stop {{ or $labels.pod $labels.instance }} until then."
         runbook: "docs/guide/runbooks.md#capisecretslacktheirkey"
     - alert: CapiHeapShort
       expr: capi_heap_short > 0
       for: 5m
       labels: {severity: warning}
       annotations:
-        summary: "{{ or $labels.pod $labels.instance }} is short of heap."
-        description: "Raise its memory limit. Its path /q/health has the figures."
+        summary: "{{ or $labels.pod $labels.instance }} is low on JVM heap memory."
+        description: "Raise its memory limit. Its /q/health endpoint reports the heap usage."
         runbook: "docs/guide/runbooks.md#capiheapshort"
     - alert: CapiServiceNotHealthy
-      # A short heap alone has its own alert.
+      # If low heap memory is the only problem, CapiHeapShort fires instead.
       expr: capi_health_troubles > 0 unless capi_health_troubles == capi_heap_short
       for: 5m
       labels: {severity: warning}
       annotations:
-        summary: "{{ or $labels.pod $labels.instance }} cannot do one of its jobs."
-        description: "Its path /q/health names the cause and the remedy."
+        summary: "{{ or $labels.pod $labels.instance }} is running, but cannot perform one of its functions."
+        description: "Its /q/health endpoint reports the cause and how to fix it."
         runbook: "docs/guide/runbooks.md#capiservicenothealthy"
     - alert: CapiServiceGone
-      # The gateway names the other services. Every process has capi_health_troubles.
+      # The gateway lists the other services in capi_service_expected. Every process exports capi_health_troubles.
       expr: |-
         max by (deployment) (
           capi_service_expected
@@ -176,16 +176,16 @@ spec:
       for: 1m
       labels: {severity: critical}
       annotations:
-        summary: "No process of {{ $labels.deployment }} answers Prometheus."
-        description: "See whether its Pods or systemd units run."
+        summary: "Prometheus cannot scrape any process of {{ $labels.deployment }}."
+        description: "Check that its Pods or systemd units are running."
         runbook: "docs/guide/runbooks.md#capiservicegone"
     - alert: CapiPodDown
       expr: up{job=~".+/capi-(services|gateway)"} == 0 or up{capi_service!=""} == 0
       for: 10m
       labels: {severity: warning}
       annotations:
-        summary: "{{ or $labels.pod $labels.instance }} does not answer Prometheus."
-        description: "See why it does not start, or the error of its target."
+        summary: "Prometheus cannot scrape {{ or $labels.pod $labels.instance }}."
+        description: "Check why the process does not start, or read the error on the Targets page of Prometheus."
         runbook: "docs/guide/runbooks.md#capipoddown"
     - alert: CapiApiErrors
       expr: |-
@@ -194,8 +194,8 @@ spec:
       for: 10m
       labels: {severity: critical}
       annotations:
-        summary: "More than 5% of the requests to the API fail."
-        description: "A service or its database may be away."
+        summary: "More than 5% of the requests to the management API fail with a server error."
+        description: "A service or its database may be unavailable."
         runbook: "docs/guide/runbooks.md#capiapierrors"
     - alert: CapiApiSlow
       expr: |-
@@ -204,11 +204,11 @@ spec:
       for: 15m
       labels: {severity: warning}
       annotations:
-        summary: "More than a tenth of the {{ $labels.verb }} requests take over 2.5 s."
-        description: "See the services' CPU and the latency of PostgreSQL."
+        summary: "More than 10% of the {{ $labels.verb }} requests to the management API take over 2.5 seconds."
+        description: "Check the CPU usage of the services and the latency of PostgreSQL."
         runbook: "docs/guide/runbooks.md#capiapislow"
     - alert: CapiClusterFails
-      # The last answers stand while a new leader counts the clusters.
+      # Keeps the last known values until a new leader has read all clusters.
       expr: |-
         max by (cluster_namespace, cluster_name) (
           capi_cluster_waiting{state=~"Trouble|Problem"}
@@ -216,8 +216,8 @@ spec:
       for: 11m
       labels: {severity: warning}
       annotations:
-        summary: "The cluster {{ $labels.cluster_namespace }}/{{ $labels.cluster_name }} has a failure that lasts."
-        description: "See clusterctl describe cluster {{ $labels.cluster_name }} -n {{ $labels.cluster_namespace }}."
+        summary: "Cluster {{ $labels.cluster_namespace }}/{{ $labels.cluster_name }} has been failing for more than 10 minutes."
+        description: "Run 'clusterctl describe cluster {{ $labels.cluster_name }} -n {{ $labels.cluster_namespace }}' to see the cause."
         runbook: "docs/guide/runbooks.md#capiclusterfails"
     - alert: CapiClusterStuck
       expr: |-
@@ -227,24 +227,24 @@ spec:
       for: 1h
       labels: {severity: warning}
       annotations:
-        summary: "The cluster {{ $labels.cluster_namespace }}/{{ $labels.cluster_name }} has waited for an hour: {{ $labels.cause }}."
-        description: "See clusterctl describe cluster {{ $labels.cluster_name }} -n {{ $labels.cluster_namespace }}."
+        summary: "Cluster {{ $labels.cluster_namespace }}/{{ $labels.cluster_name }} has been waiting for an hour (cause: {{ $labels.cause }})."
+        description: "Run 'clusterctl describe cluster {{ $labels.cluster_name }} -n {{ $labels.cluster_namespace }}' to see what it is waiting for."
         runbook: "docs/guide/runbooks.md#capiclusterstuck"
     - alert: CapiClustersNotCounted
       expr: absent(capi_clusters)
       for: 30m
       labels: {severity: warning}
       annotations:
-        summary: "cluster-svc does not tell the states of the clusters."
-        description: "See whether it has a leader that reaches PostgreSQL."
+        summary: "cluster-svc is not exporting the cluster state metric capi_clusters."
+        description: "Check that cluster-svc has a leader that can reach PostgreSQL."
         runbook: "docs/guide/runbooks.md#capiclustersnotcounted"
     - alert: CapiSnapshotsFail
       expr: max by (cluster_namespace, cluster_name) (capi_etcd_snapshot_late + capi_etcd_snapshot_failed) > 0
       for: 30m
       labels: {severity: warning}
       annotations:
-        summary: "The last snapshot of the cluster {{ $labels.cluster_namespace }}/{{ $labels.cluster_name }} is overdue or has failed."
-        description: "See its EtcdSnapshots."
+        summary: "The latest etcd snapshot of cluster {{ $labels.cluster_namespace }}/{{ $labels.cluster_name }} is overdue or has failed."
+        description: "Check the status of the cluster's EtcdSnapshots."
         runbook: "docs/guide/runbooks.md#capisnapshotsfail"
     - alert: CapiPlaneBackupOld
       expr: max(capi_plane_backup_age_seconds) > 2 * max(capi_plane_backup_interval_seconds)
@@ -252,29 +252,29 @@ spec:
       labels: {severity: critical}
       annotations:
         summary: "The last good backup of the management plane is {{ $value | humanizeDuration }} old."
-        description: "See clusterctl get safety."
+        description: "Run 'clusterctl get safety' to see the backup status."
         runbook: "docs/guide/runbooks.md#capiplanebackupold"
     - alert: CapiPlaneBackupFails
       expr: max(capi_plane_backup_failed) > 0
       for: 30m
       labels: {severity: warning}
       annotations:
-        summary: "Scheduled backups of the management plane fail."
-        description: "See clusterctl get safety."
+        summary: "Scheduled backups of the management plane are failing."
+        description: "Run 'clusterctl get safety' to see the error."
         runbook: "docs/guide/runbooks.md#capiplanebackupfails"
     - alert: CapiRolloutStalled
       expr: max by (policy_namespace, policy_name) (capi_rollout_stalled) > 0
       for: 15m
       labels: {severity: warning}
       annotations:
-        summary: "The RolloutPolicy {{ $labels.policy_namespace }}/{{ $labels.policy_name }} needs a person."
-        description: "See clusterctl rollout status."
+        summary: "The rollout of RolloutPolicy {{ $labels.policy_namespace }}/{{ $labels.policy_name }} has stalled and needs manual intervention."
+        description: "Run 'clusterctl rollout status -n {{ $labels.policy_namespace }}' to see what blocks it."
         runbook: "docs/guide/runbooks.md#capirolloutstalled"
     - alert: CapiRecordsSkipped
       expr: increase(capi_relay_skipped_total[10m]) > 0 or (capi_relay_skipped_total > 0 and on (job, instance) process_uptime_seconds < 600)
       for: 0m
       labels: {severity: warning}
       annotations:
-        summary: "{{ or $labels.pod $labels.instance }} left out a record that it cannot publish."
-        description: "The log names the record and the cause."
+        summary: "{{ or $labels.pod $labels.instance }} skipped a record that it cannot publish to Kafka."
+        description: "Check the service's log for the record and the cause."
         runbook: "docs/guide/runbooks.md#capirecordsskipped"
