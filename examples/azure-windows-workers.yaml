@@ -1,6 +1,6 @@
-# Windows workers for the Azure cluster demo: a MachineDeployment and a MachinePool. Either is enough.
+# Windows workers for the Azure cluster named demo: a MachineDeployment and a MachinePool. You need only one of them.
 # They need Azure's cloud-node-manager, a CNI plugin and kube-proxy for Windows: see docs/guide/azure.md.
-# The version and the pool's location must be those of the cluster; these match azure.env.
+# The version and the pool's location must match the cluster's. The values here match azure.env.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: MachineDeployment
 metadata: {name: demo-md-win}

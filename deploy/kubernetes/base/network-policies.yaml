@@ -1,4 +1,4 @@
-# Who reaches the services. What these may reach is not restricted: clouds and workload clusters are anywhere.
+# Restricts ingress to the services. Egress is not restricted, because clouds and workload clusters can have any address.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: {name: capi-services, namespace: capi-system}
@@ -9,7 +9,7 @@ spec:
   - from: [{podSelector: {matchLabels: {app.kubernetes.io/component: service}}}]
     ports: [{port: api, protocol: TCP}]
 ---
-# The cluster's API server and people reach the gateway from outside the Pod network.
+# The host cluster's API server and users reach the gateway from outside the Pod network.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: {name: capi-gateway, namespace: capi-system}

@@ -1,4 +1,4 @@
-# Makes the certificates, keys and passwords that are missing, as Secrets. Services wait for theirs.
+# Creates any missing certificates, keys and passwords as Secrets. Each service waits for the Secrets that it needs.
 apiVersion: v1
 kind: ServiceAccount
 metadata: {name: capi-setup, namespace: capi-system}
@@ -8,7 +8,7 @@ kind: Role
 metadata: {name: capi-setup, namespace: capi-system}
 rules:
 - {apiGroups: [""], resources: [secrets], verbs: [get, create, patch]}
-# To restart what uses a certificate that was renewed.
+# Needed to restart the workloads that use a renewed certificate.
 - {apiGroups: [apps], resources: [deployments, statefulsets], verbs: [list, patch]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -17,7 +17,7 @@ metadata: {name: capi-setup, namespace: capi-system}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: capi-setup}
 subjects: [{kind: ServiceAccount, name: capi-setup, namespace: capi-system}]
 ---
-# To have the cluster's API server trust the gateway.
+# Needed to set caBundle in the APIServices, so that the host cluster's API server trusts the gateway.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata: {name: capi-setup}
@@ -35,7 +35,7 @@ kind: Job
 metadata: {name: capi-setup, namespace: capi-system}
 spec:
   backoffLimit: 20
-  # A Job cannot be changed. It goes, so that the next version's can be applied.
+  # A Job is immutable. It is deleted after it finishes, so that the next version's Job can be applied.
   ttlSecondsAfterFinished: 60
   template:
     metadata: {labels: {app.kubernetes.io/name: capi-setup}}
@@ -61,7 +61,7 @@ spec:
       volumes:
       - {name: tmp, emptyDir: {sizeLimit: 64Mi}}
 ---
-# The same once a week: renews certificates long before they end.
+# Runs the same setup once a week, to renew certificates long before they expire.
 apiVersion: batch/v1
 kind: CronJob
 metadata: {name: capi-setup, namespace: capi-system}

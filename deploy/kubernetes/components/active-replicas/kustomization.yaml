@@ -1,4 +1,4 @@
-# All Pods of a service work, each on the clusters of its partitions: see docs/guide/replicas.md.
+# All Pods of a service are active, and each reconciles the clusters of its partitions: see docs/guide/replicas.md.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 configMapGenerator:

@@ -1,10 +1,10 @@
-# What bridge-svc may do in the cluster it runs in. It reads no Secrets.
+# RBAC for bridge-svc in the host cluster. bridge-svc reads no Secrets.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata: {name: capi-bridge}
 rules:
 - {apiGroups: [apiextensions.k8s.io], resources: [customresourcedefinitions], verbs: [get, list, watch]}
-# It checks an owner before it names it; clusters with OwnerReferencesPermissionEnforcement ask for the second right.
+# bridge-svc checks an owner before it sets an owner reference. OwnerReferencesPermissionEnforcement requires the second rule.
 - {apiGroups: [cluster.x-k8s.io], resources: [clusters, machines], verbs: [get]}
 - {apiGroups: [cluster.x-k8s.io], resources: [clusters/finalizers, machines/finalizers], verbs: [update]}
 - apiGroups: [infrastructure.cluster.x-k8s.io, bootstrap.cluster.x-k8s.io, controlplane.cluster.x-k8s.io]
@@ -17,7 +17,7 @@ metadata: {name: capi-bridge}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: capi-bridge}
 subjects: [{kind: ServiceAccount, name: bridge, namespace: capi-system}]
 ---
-# By upstream's contract, a provider with another API group grants its kinds in a role with this label.
+# Under upstream's contract, a provider with another API group grants access to its kinds in a ClusterRole with this label.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata: {name: capi-bridge-providers}

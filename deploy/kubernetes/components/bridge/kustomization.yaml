@@ -1,4 +1,4 @@
-# For foreign providers, which run in this cluster unmodified (ADR 0053). It needs the component host-api.
+# Supports foreign providers, which run unmodified in the host cluster (ADR 0053). Requires the component host-api.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources: [../../services/bridge, bridge-rights.yaml]

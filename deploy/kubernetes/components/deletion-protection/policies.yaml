@@ -2,7 +2,7 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata: {name: capi-protected-clusters}
 spec:
-  # A management plane that is down must not stop the host from deleting namespaces and Secrets.
+  # An outage of the management plane must not block the deletion of namespaces and Secrets in the host cluster.
   failurePolicy: Ignore
   paramKind: {apiVersion: cluster.x-k8s.io/v1beta2, kind: Cluster}
   matchConstraints:
@@ -29,7 +29,7 @@ metadata: {name: capi-protected-clusters}
 spec:
   policyName: capi-protected-clusters
   validationActions: [Deny]
-  # Each Cluster in the request's namespace. A request for a Namespace is in that namespace.
+  # Selects every Cluster in the request's namespace. For a request to delete a Namespace, that is the Namespace itself.
   paramRef: {selector: {}, parameterNotFoundAction: Allow}
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -33,7 +33,7 @@ spec:
         env:
         - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
         - {name: KAFKA_HEAP_OPTS, value: -Xms384m -Xmx384m}
-        # The image's log files grow without a bound. Without a configuration file, Log4j writes only to the console.
+        # The image's log files would grow without limit. Without a configuration file, Log4j writes only to the console.
         - {name: KAFKA_LOG4J_OPTS, value: -Dlog4j2.level=INFO}
         - {name: KAFKA_GC_LOG_OPTS, value: "-Xlog:gc:file=/opt/kafka/logs/gc.log:time:filecount=2,filesize=8M"}
         - {name: KAFKA_NODE_ID, value: "1"}
@@ -73,7 +73,7 @@ spec:
         - {name: data, mountPath: /var/lib/kafka/data}
         - {name: tls, mountPath: /etc/capi/tls, readOnly: true}
         - {name: tmp, mountPath: /tmp}
-        # The image writes its settings and logs there.
+        # The image writes its configuration and logs to these directories.
         - {name: config, mountPath: /opt/kafka/config}
         - {name: logs, mountPath: /opt/kafka/logs}
       volumes:
@@ -82,7 +82,7 @@ spec:
       - {name: config, emptyDir: {sizeLimit: 16Mi}}
       - {name: logs, emptyDir: {sizeLimit: 256Mi}}
   volumeClaimTemplates:
-  # With the server's defaults: it treats the list as one value, and a second apply would differ without them.
+  # Includes the API server's defaults. The list is atomic, so without them a second apply would differ from the stored value.
   - apiVersion: v1
     kind: PersistentVolumeClaim
     metadata: {name: data}

@@ -1,4 +1,4 @@
-# One Kafka and one PostgreSQL in the same namespace, with TLS. To try things out: neither has a second copy of its data.
+# One Kafka broker and one PostgreSQL server in the same namespace, with TLS. For evaluation only: neither replicates its data.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources: [kafka.yaml, postgres.yaml]

@@ -62,13 +62,13 @@ spec:
         - {name: sockets, mountPath: /var/run/postgresql}
         - {name: tmp, mountPath: /tmp}
       volumes:
-      # PostgreSQL takes no key that others can read.
+      # PostgreSQL rejects a private key that other users can read.
       - {name: tls, secret: {secretName: postgres-tls, defaultMode: 0440}}
       - {name: password, secret: {secretName: capi-postgres, items: [{key: password, path: password}]}}
       - {name: sockets, emptyDir: {sizeLimit: 1Mi}}
       - {name: tmp, emptyDir: {sizeLimit: 64Mi}}
   volumeClaimTemplates:
-  # With the server's defaults: it treats the list as one value, and a second apply would differ without them.
+  # Includes the API server's defaults. The list is atomic, so without them a second apply would differ from the stored value.
   - apiVersion: v1
     kind: PersistentVolumeClaim
     metadata: {name: data}

@@ -8,7 +8,7 @@ spec:
   versionPriority: 5
   service: {namespace: capi-system, name: gateway, port: 443}
 ---
-# capi-edit lacks this right, since upstream's provider would read the Secrets of any namespace for an editor.
+# These permissions are not in capi-edit, because with upstream's provider they would let an editor read Secrets of any namespace.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -1,5 +1,6 @@
-# The host passes HelmChartProxies on to the plane: see docs/guide/addons.md. Name this component after host-api and before large-fleet.
-# Leave it out where upstream's Helm add-on provider is installed: both serve the same kinds.
+# The host cluster forwards requests for HelmChartProxies to the management plane: see docs/guide/addons.md.
+# List this component after host-api and before large-fleet.
+# Omit it if upstream's Helm add-on provider is installed, because both serve the same kinds.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources: [api.yaml]
@@ -9,7 +10,8 @@ configMapGenerator:
   behavior: merge
   literals: [capi.host.helm-addons=true]
 patches:
-# The half that is not heap holds four processes of Helm at their limit. They end after each call, so the request stays.
+# Half of the memory limit is heap. The other half fits four Helm processes at their own limit.
+# They exit after each call, so the memory request is unchanged.
 - target: {kind: Deployment, name: cluster-svc}
   patch: |-
     apiVersion: apps/v1

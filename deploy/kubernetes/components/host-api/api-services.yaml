@@ -1,4 +1,4 @@
-# One for each group and version that the gateway serves. The setup Job fills in caBundle.
+# One APIService for each group and version that the gateway serves. The setup Job fills in caBundle.
 apiVersion: apiregistration.k8s.io/v1
 kind: APIService
 metadata: {name: v1beta2.cluster.x-k8s.io}

@@ -1,4 +1,4 @@
-# What the gateway may do in the cluster it runs in.
+# RBAC for the gateway in the host cluster.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata: {name: capi-gateway-auth-delegator}
@@ -15,20 +15,20 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata: {name: capi-gateway}
 rules:
-# It copies those that manifests name, and writes the kubeconfigs of clusters.
+# The gateway copies the Secrets and ConfigMaps that manifests reference, and writes the kubeconfig Secrets of clusters.
 - {apiGroups: [""], resources: [secrets], verbs: [get, list, watch, create, update, delete]}
 - {apiGroups: [""], resources: [configmaps, namespaces], verbs: [get, list, watch]}
-# A kubeconfig's owner is a KubeadmControlPlane; clusters with OwnerReferencesPermissionEnforcement ask for this right.
+# A KubeadmControlPlane owns each kubeconfig Secret. OwnerReferencesPermissionEnforcement requires this permission.
 - {apiGroups: [controlplane.cluster.x-k8s.io], resources: [kubeadmcontrolplanes/finalizers], verbs: [update]}
-# Bootstrap data for foreign providers belongs to a KubeadmConfig.
+# Likewise, a KubeadmConfig owns the bootstrap data for foreign providers.
 - {apiGroups: [bootstrap.cluster.x-k8s.io], resources: [kubeadmconfigs/finalizers], verbs: [update]}
-# It applies the cluster's admission to its own kinds, as every aggregated API server has to.
+# Like every aggregated API server, the gateway must apply the host cluster's admission control to its own kinds.
 - apiGroups: [admissionregistration.k8s.io]
   resources: [mutatingwebhookconfigurations, validatingwebhookconfigurations, validatingadmissionpolicies, validatingadmissionpolicybindings]
   verbs: [list, watch]
 - {apiGroups: [""], resources: [resourcequotas], verbs: [get, list, watch]}
 - {apiGroups: [""], resources: [resourcequotas/status], verbs: [update]}
-# It looks for definitions whose objects its APIServices would hide, and creates the stand-ins that tools look for.
+# The gateway detects CRDs whose objects its APIServices would hide, and creates the placeholder CRDs that tools look for.
 - {apiGroups: [apiextensions.k8s.io], resources: [customresourcedefinitions], verbs: [get, list, watch, create]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1

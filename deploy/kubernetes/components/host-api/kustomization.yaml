@@ -1,5 +1,5 @@
-# The cluster's own kubectl, Flux and Argo CD reach the gateway, with their identities and the cluster's RBAC (ADR 0031).
-# Leave this out where upstream's Cluster API is installed: both serve the same groups.
+# Lets kubectl, Flux and Argo CD reach the gateway through the host cluster, with its authentication and RBAC (ADR 0031).
+# Omit this component if upstream's Cluster API is installed, because both serve the same API groups.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources: [api-services.yaml, gateway-rights.yaml, user-roles.yaml]
@@ -9,7 +9,7 @@ configMapGenerator:
   behavior: merge
   literals: [capi.host.enabled=true]
 patches:
-# The gateway asks the cluster's API server who somebody is and what they may do.
+# The gateway delegates authentication and authorization to the host cluster's API server.
 - target: {kind: Deployment, name: gateway}
   patch: |-
     apiVersion: apps/v1

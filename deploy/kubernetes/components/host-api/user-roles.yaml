@@ -1,4 +1,4 @@
-# The roles view, edit and admin of a namespace cover the clusters in it, too.
+# Extends the built-in roles view, edit and admin to the Cluster API objects in a namespace.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -26,7 +26,7 @@ metadata:
   labels:
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
-# By name, since "*" would include status and identities.
+# Resources are listed by name, because "*" would include status subresources and identities.
 rules:
 - apiGroups: [cluster.x-k8s.io]
   resources: [clusters, clusterclasses, machines, machinesets, machinedeployments, machinepools, machinehealthchecks, machinedrainrules]
@@ -73,7 +73,7 @@ rules:
   resources: [azureclusteridentities]
   verbs: [create, update, patch, delete, deletecollection]
 ---
-# A RoleBinding of these gives short-lived access to the workload clusters of its namespace.
+# A RoleBinding to one of these roles allows short-lived access to the workload clusters in its namespace.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata: {name: capi-access-view}

@@ -1,5 +1,5 @@
-# A Kafka that runs elsewhere. You make the Secret capi-kafka with ca.crt, the authority of its certificate, and password;
-# and your overlay sets the addresses as capi.kafka.bootstrap-servers and the user as capi.kafka.username.
+# Uses an external Kafka. Create the Secret capi-kafka with the keys ca.crt (the CA of the brokers' certificates) and password.
+# In your overlay, set the addresses in capi.kafka.bootstrap-servers and the user in capi.kafka.username.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 configMapGenerator:

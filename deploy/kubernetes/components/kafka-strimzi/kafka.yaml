@@ -4,7 +4,7 @@ metadata:
   name: capi
   namespace: capi-system
   labels: {strimzi.io/cluster: capi}
-  # Flux and Argo CD must not delete this object: the brokers would go with it.
+  # Flux and Argo CD must not delete this object, because that would also delete the brokers.
   annotations: {kustomize.toolkit.fluxcd.io/prune: disabled, argocd.argoproj.io/sync-options: "Prune=false,Delete=false"}
 spec:
   replicas: 3
@@ -24,7 +24,7 @@ kind: Kafka
 metadata:
   name: capi
   namespace: capi-system
-  # Flux and Argo CD must not delete this object: the brokers would go with it.
+  # Flux and Argo CD must not delete this object, because that would also delete the brokers.
   annotations: {kustomize.toolkit.fluxcd.io/prune: disabled, argocd.argoproj.io/sync-options: "Prune=false,Delete=false"}
 spec:
   kafka:
@@ -44,7 +44,7 @@ spec:
       pod: {securityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}}
       userOperatorContainer: {securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}}
 ---
-# The services' user. Its certificate is in the Secret of the same name.
+# The Kafka user of the services. Its certificate is in the Secret of the same name.
 apiVersion: kafka.strimzi.io/v1
 kind: KafkaUser
 metadata: {name: capi, namespace: capi-system, labels: {strimzi.io/cluster: capi}}
@@ -55,7 +55,7 @@ spec:
     acls:
     - resource: {type: topic, name: capi., patternType: prefix}
       operations: [Create, DescribeConfigs, Read, Write]
-    # The gateway lets this topic and its dead letters take manifests of 2 MiB.
+    # The gateway configures this topic and its dead-letter topic to accept manifests of up to 2 MiB.
     - resource: {type: topic, name: capi.manifests.v1, patternType: prefix}
       operations: [AlterConfigs]
     - resource: {type: group, name: "*", patternType: literal}

@@ -1,4 +1,4 @@
-# Kafka by Strimzi 0.49 or newer, whose operator has to watch this namespace.
+# Runs Kafka with Strimzi 0.49 or newer. The Strimzi operator must watch this namespace.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources: [kafka.yaml]

@@ -1,4 +1,4 @@
-# Memory for 10,000 small clusters: see Sizing in docs/benchmarks.md. Name this component after the providers.
+# Memory for 10,000 small clusters: see Sizing in docs/benchmarks.md. List this component after the providers.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:

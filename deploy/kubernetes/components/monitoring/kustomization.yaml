@@ -8,5 +8,5 @@ configMapGenerator:
   files: [dashboard.json]
   options:
     disableNameSuffixHash: true
-    # Grafana's sidecar loads what has this label.
+    # Grafana's sidecar loads dashboards from ConfigMaps with this label.
     labels: {grafana_dashboard: "1"}

@@ -7,7 +7,7 @@ spec:
   - port: api
     path: /q/metrics
     scheme: https
-    # One certificate for all services.
+    # All services share one certificate, so one server name matches them all.
     tlsConfig: {ca: {secret: {name: capi-internal-tls, key: ca.crt}}, serverName: cluster-svc}
 ---
 apiVersion: monitoring.coreos.com/v1

@@ -1,4 +1,4 @@
-# PostgreSQL by CloudNativePG, whose operator has to watch this namespace.
+# Runs PostgreSQL with CloudNativePG. Its operator must watch this namespace.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources: [postgres.yaml]

@@ -3,14 +3,14 @@ kind: Cluster
 metadata:
   name: capi-postgres
   namespace: capi-system
-  # Flux and Argo CD must not delete this object: the stored objects would go with it.
+  # Flux and Argo CD must not delete this object, because that would also delete all stored objects.
   annotations: {kustomize.toolkit.fluxcd.io/prune: disabled, argocd.argoproj.io/sync-options: "Prune=false,Delete=false"}
 spec:
   instances: 3
-  # The services never close their connections. By default, a former primary would serve them for 180 s.
+  # The services never close their connections. By default, a former primary would keep serving them for 180 s.
   smartShutdownTimeout: 0
   primaryUpdateMethod: switchover
-  # A commit that was answered is on two of them. The quorum (CloudNativePG 1.28) keeps a failover from promoting a copy that lacks it.
+  # An acknowledged commit is on two instances. The quorum (CloudNativePG 1.28) prevents a failover to a replica that lacks it.
   postgresql:
     synchronous: {method: any, number: 1, failoverQuorum: true}
     parameters: {max_connections: "300"}

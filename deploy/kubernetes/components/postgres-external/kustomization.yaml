@@ -1,5 +1,5 @@
-# A PostgreSQL that runs elsewhere. You make the Secret capi-postgres with ca.crt, the authority of its certificate, and password;
-# and your overlay sets the address as capi.postgres.url and the user as capi.postgres.username.
+# Uses an external PostgreSQL. Create the Secret capi-postgres with the keys ca.crt (the CA of the server's certificate) and password.
+# In your overlay, set the address in capi.postgres.url and the user in capi.postgres.username.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 configMapGenerator:

@@ -7,7 +7,7 @@ configMapGenerator:
   behavior: merge
   literals: [capi.services.docker.url=https://provider-docker:8443]
 patches:
-# Only this level lets the provider's Pod mount the engine's socket.
+# Only this Pod Security level lets the provider's Pod mount the container engine's socket.
 - target: {kind: Namespace}
   patch: |
     - {op: replace, path: /metadata/labels/pod-security.kubernetes.io~1enforce, value: privileged}

@@ -1,4 +1,4 @@
-# Everything in one small cluster, to try it out: kubectl apply -k deploy/kubernetes/overlays/evaluation
+# Runs everything in one small cluster, for evaluation: kubectl apply -k deploy/kubernetes/overlays/evaluation
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources: [../../base]
@@ -6,7 +6,7 @@ components:
 - ../../components/host-api
 - ../../components/evaluation-servers
 - ../../components/provider-aws
-# One of each service. A second takes over where a node fails, and there may be one node only.
+# One replica of each service. A standby is for node failures, and this cluster may have only one node.
 replicas:
 - {name: cluster-svc, count: 1}
 - {name: machine-svc, count: 1}

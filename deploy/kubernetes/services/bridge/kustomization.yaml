@@ -5,7 +5,7 @@ components: [../pod]
 labels:
 - {pairs: {app.kubernetes.io/part-of: cluster-api-on-kafka}, includeTemplates: true}
 patches:
-# It reads and writes the objects of foreign providers at the cluster's API server.
+# bridge-svc reads and writes the objects of foreign providers through the host cluster's API server.
 - target: {kind: Deployment}
   patch: |
     - {op: replace, path: /spec/template/spec/automountServiceAccountToken, value: true}

@@ -35,5 +35,5 @@ spec:
       volumes:
       # The passphrase and the access key of scheduled backups: see docs/guide/scheduled-backups.md.
       - {name: backup, secret: {secretName: capi-backup, optional: true}}
-      # By this authority the service knows its own cluster, which it must not restore.
+      # The service uses this CA to recognize its own host cluster, which it must not restore.
       - {name: host, configMap: {name: kube-root-ca.crt, optional: true}}

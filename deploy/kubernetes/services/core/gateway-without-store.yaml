@@ -1,4 +1,4 @@
-# The gateway stores nothing, so it gets neither the database's password nor the key of stored Secrets.
+# The gateway stores nothing, so it gets neither the database password nor the Secret encryption key.
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: gateway, namespace: capi-system}

@@ -11,7 +11,7 @@ spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
       securityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
-      # The leader and its standby on different nodes. The hash is that of one service.
+      # Spreads the leader and its standby across nodes. pod-template-hash limits the constraint to the Pods of one service.
       topologySpreadConstraints:
       - topologyKey: kubernetes.io/hostname
         maxSkew: 1
@@ -29,7 +29,7 @@ spec:
         startupProbe: {httpGet: {path: /q/health/ready, port: api, scheme: HTTPS}, periodSeconds: 1, timeoutSeconds: 5, failureThreshold: 300}
         readinessProbe: {httpGet: {path: /q/health/ready, port: api, scheme: HTTPS}, periodSeconds: 5, timeoutSeconds: 5}
         livenessProbe: {httpGet: {path: /q/health/live, port: api, scheme: HTTPS}, periodSeconds: 10, timeoutSeconds: 10, failureThreshold: 6}
-        # A service takes 200 to 350 MB while clusters are made, and a quarter of a MB for each cluster; half of the limit is heap.
+        # A service uses 200 to 350 MB while clusters are being created, plus 0.25 MB for each cluster. Half of the limit is heap.
         resources:
           requests: {cpu: 100m, memory: 384Mi}
           limits: {cpu: "2", memory: 768Mi}
@@ -46,9 +46,9 @@ spec:
         - {name: postgres, mountPath: /etc/capi/postgres, readOnly: true}
       volumes:
       - {name: tmp, emptyDir: {sizeLimit: 256Mi}}
-      # By it the services know each other.
+      # The services authenticate each other with this certificate.
       - {name: internal-tls, secret: {secretName: capi-internal-tls}}
       - {name: installation, secret: {secretName: capi-installation}}
-      # Credentials and authority of Kafka and PostgreSQL. Components say where they come from.
+      # Credentials and CA certificates for Kafka and PostgreSQL. The components define their sources.
       - {name: kafka, projected: {sources: [{secret: {name: capi-kafka}}]}}
       - {name: postgres, projected: {sources: [{secret: {name: capi-postgres}}]}}

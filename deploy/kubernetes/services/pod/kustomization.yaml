@@ -1,4 +1,4 @@
-# What the Pods of all services have in common.
+# The Pod configuration that all services share.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:

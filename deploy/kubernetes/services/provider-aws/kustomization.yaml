@@ -5,7 +5,7 @@ components: [../pod]
 labels:
 - {pairs: {app.kubernetes.io/part-of: cluster-api-on-kafka}, includeTemplates: true}
 patches:
-# Keys of the environment variables AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Not needed with a role of the service account (IRSA).
+# This Secret has the keys AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Not needed if the ServiceAccount has an IAM role (IRSA).
 - target: {kind: Deployment}
   patch: |
     - {op: add, path: /spec/template/spec/containers/0/envFrom/-, value: {secretRef: {name: provider-aws-credentials, optional: true}}}

@@ -5,7 +5,7 @@ components: [../pod]
 labels:
 - {pairs: {app.kubernetes.io/part-of: cluster-api-on-kafka}, includeTemplates: true}
 patches:
-# capi.maas.endpoint and capi.maas.api-key.
+# This Secret sets capi.maas.endpoint and capi.maas.api-key.
 - target: {kind: Deployment}
   patch: |
     - {op: add, path: /spec/template/spec/containers/0/envFrom/-, value: {secretRef: {name: provider-maas-credentials, optional: false}}}

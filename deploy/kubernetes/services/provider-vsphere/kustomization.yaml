@@ -5,7 +5,7 @@ components: [../pod]
 labels:
 - {pairs: {app.kubernetes.io/part-of: cluster-api-on-kafka}, includeTemplates: true}
 patches:
-# capi.vsphere.username and capi.vsphere.password. Not needed when each VSphereCluster names an identity.
+# This Secret sets capi.vsphere.username and capi.vsphere.password. Not needed if every VSphereCluster references an identity.
 - target: {kind: Deployment}
   patch: |
     - {op: add, path: /spec/template/spec/containers/0/envFrom/-, value: {secretRef: {name: provider-vsphere-credentials, optional: true}}}
