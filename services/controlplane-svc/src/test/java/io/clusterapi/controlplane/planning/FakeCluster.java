@@ -131,6 +131,9 @@ public final class FakeCluster {
   /** Machines get stuck before kubeadm while this is set. */
   public boolean stuck;
 
+  /** Whether the Nodes lack their providerID, so that no Machine finds its Node. */
+  public boolean lacksCloudController;
+
   /** Names of Machines whose bootstrap token was deleted. */
   public final Set<String> revoked = new TreeSet<>();
 

@@ -105,6 +105,7 @@ final class FakeReports {
               .setVersion(machine.asked.getVersion())
               .setFailureDomain(machine.asked.getFailureDomain())
               .setBootstrapRef(machine.asked.getBootstrapRef())
+              .setProviderId(machine.joined ? "fake://" + machine.name() : "")
               .build());
       cluster.table.see(
           "Machine",
@@ -112,7 +113,7 @@ final class FakeReports {
           MachineObserved.newBuilder()
               .setMeta(meta)
               .setControlPlane(true)
-              .setNodeName(machine.joined ? machine.node : "")
+              .setNodeName(machine.joined && !cluster.lacksCloudController ? machine.node : "")
               .setVersion(machine.asked.getVersion())
               .setConditions(conditions(machine.name()))
               .setWaitingForPreTerminateHook(
@@ -166,6 +167,7 @@ final class FakeReports {
                 Meta.newBuilder(meta("Node", name, "node-" + name, null))
                     .setLabels(Map.of("node-role.kubernetes.io/control-plane", ""))
                     .build())
+            .setProviderId(cluster.lacksCloudController ? "" : "fake://" + name)
             .setTaints(List.of("node-role.kubernetes.io/control-plane=:NoSchedule"))
             .setReady(ConditionStatus.TRUE)
             .setComponents(components)

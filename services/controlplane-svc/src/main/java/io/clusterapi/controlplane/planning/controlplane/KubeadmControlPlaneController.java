@@ -25,6 +25,7 @@ import io.clusterapi.controlplane.planning.restore.Rebuild;
 import io.clusterapi.controlplane.planning.snapshot.SnapshotHealth;
 import io.clusterapi.controlplane.planning.snapshot.SnapshotSchedules;
 import io.clusterapi.controlplane.planning.snapshot.UpgradeSnapshots;
+import io.clusterapi.controlplane.planning.state.ControlPlaneIndexes;
 import io.clusterapi.controlplane.planning.state.ControlPlaneMachine;
 import io.clusterapi.controlplane.planning.state.ControlPlaneMemory;
 import io.clusterapi.controlplane.planning.state.Rotations;
@@ -247,7 +248,7 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
   /**
    * An unhealthy first Machine may initialize the cluster just as remediation deletes it. That
    * cluster ends with the Machine, and the replacement initializes a new cluster. The new cluster
-   * counts once the replacement has its Node.
+   * counts once the replacement runs its Node.
    */
   private static boolean firstMachineStays(
       KubeadmControlPlane controlPlane, ClusterSnapshot snapshot) {
@@ -260,7 +261,23 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
         || machines.stream()
             .anyMatch(
                 machine ->
-                    Remediation.replacementOf(machine).isEmpty() || !machine.nodeName().isEmpty());
+                    Remediation.replacementOf(machine).isEmpty() || runsNode(machine, snapshot));
+  }
+
+  /**
+   * A Machine finds its Node by the providerID. The cloud controller manager that sets it may be an
+   * add-on, which is installed only after the initialization.
+   */
+  private static boolean runsNode(ControlPlaneMachine machine, ClusterSnapshot snapshot) {
+    if (!machine.nodeName().isEmpty()) {
+      return true;
+    }
+    return !machine.awaitsHost()
+        && KnownCluster.observed(WorkloadObserved.class, snapshot)
+            .filter(WorkloadObserved::getConnected)
+            .isPresent()
+        && ControlPlaneIndexes.nodes(snapshot).stream()
+            .anyMatch(node -> node.getProviderId().isEmpty());
   }
 
   /**

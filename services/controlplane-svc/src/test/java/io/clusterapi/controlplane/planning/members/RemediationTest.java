@@ -206,6 +206,22 @@ class RemediationTest {
     assertThat(cluster.controlPlane().getStatus().initialization.controlPlaneInitialized).isTrue();
   }
 
+  /** The cloud controller manager is an add-on, which waits for the initialized control plane. */
+  @Test
+  void aReplacedFirstMachineInitializesBeforeItsNodeHasAProviderId() {
+    FakeCluster cluster = new FakeCluster(1);
+    cluster.lacksCloudController = true;
+    cluster.stuck = true;
+    play(cluster);
+    String first = mark(cluster, 0);
+    play(cluster);
+    cluster.stuck = false;
+    play(cluster);
+    assertThat(cluster.machines).hasSize(1).doesNotContainKey(first);
+    assertThat(cluster.controlPlane().getStatus().initialization)
+        .returns(true, initialization -> initialization.controlPlaneInitialized);
+  }
+
   @Test
   void aReplacementThatFailsTooIsARetryWithinLimits() {
     FakeCluster cluster = new FakeCluster(1);
