@@ -153,11 +153,14 @@ class ClientRequestsTest {
         .contains(
             "serviceaccounts \"root\" is forbidden",
             "kustomize-controller\" cannot impersonate resource \"serviceaccounts\"");
-    assertThat(gateway.audited)
-        .contains(
-            "system:serviceaccount:flux-system:kustomize-controller impersonate serviceaccounts"
-                + " 201",
-            "system:serviceaccount:default:deployer patch configmaps 201");
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(gateway.audited)
+                    .contains(
+                        "system:serviceaccount:flux-system:kustomize-controller impersonate serviceaccounts"
+                            + " 201",
+                        "system:serviceaccount:default:deployer patch configmaps 201"));
   }
 
   /** The reads of upstream's clusterctl 1.14 for its verbs; discovery comes before each. */

@@ -75,7 +75,7 @@ class GatewayTest {
     assertThat(refused.code()).isEqualTo(403);
     assertThat(refused.body().path("message").asText())
         .contains("User \"vera\" cannot create resource \"configmaps\"");
-    assertThat(gateway.audited).contains("vera create configmaps 403");
+    await().untilAsserted(() -> assertThat(gateway.audited).contains("vera create configmaps 403"));
   }
 
   @Test
@@ -102,7 +102,7 @@ class GatewayTest {
   void secretsNeedARightOfTheirOwn() {
     assertThat(send("GET", "/api/v1/namespaces/default/secrets", EDITOR, null).code())
         .isEqualTo(403);
-    assertThat(gateway.audited).contains("edith list secrets 403");
+    await().untilAsserted(() -> assertThat(gateway.audited).contains("edith list secrets 403"));
   }
 
   @Test
