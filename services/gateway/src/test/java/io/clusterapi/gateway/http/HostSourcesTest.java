@@ -232,7 +232,7 @@ class HostSourcesTest {
                         client.get(CLUSTERS + "/demo").body().at("/status/conditions").toString())
                     .contains(
                         "KubeconfigPublished",
-                        "refuses Secret team/demo-kubeconfig: exceeded quota"));
+                        "rejected Secret team/demo-kubeconfig: exceeded quota"));
 
     host.refusal = "";
     await().until(() -> host.send("GET", SECRETS + "/demo-kubeconfig", null).code() == 200);

@@ -24,8 +24,8 @@ public final class Complaints {
   private static final Pattern FIELD = Pattern.compile("(spec\\.[\\w.\\[\\]]*[\\w\\]]): ");
   private static final Pattern REMEDY =
       Pattern.compile(
-          "[:.] ((?i:add|apply|ask|check|choose|correct|create|have|leave|load|name|publish|remove"
-              + "|run|set|specify|start|use|write) .*)");
+          "[:.] ((?i:add|apply|ask|check|choose|correct|create|have|leave|load|name|omit|publish"
+              + "|remove|run|set|specify|start|use|write) .*)");
 
   /** A check does not try again, and its user has applied no template yet. */
   private static final Pattern OF_OPERATIONS =
