@@ -17,6 +17,7 @@ public final class PlainWords {
   private static final System.Logger LOG = System.getLogger(PlainWords.class.getName());
   private static final int LONGEST_CHAIN = 12;
   private static final int LONGEST_TEXT = 300;
+  private static final String TIMEOUT = "no answer in time";
 
   private static final Pattern WANTED_NAME =
       Pattern.compile(
@@ -103,12 +104,12 @@ public final class PlainWords {
           cause("there is no route to the host", "NoRouteToHostException"),
           cause("there is no route to the host", TRANSPORT, "no route to host|is unreachable"),
           cause(
-              "no answer in time",
+              TIMEOUT,
               "TimeoutException SocketTimeoutException HttpTimeoutException"
                   + " ConnectTimeoutException ReadTimeoutException ApiCallTimeoutException"
                   + " ApiCallAttemptTimeoutException SslHandshakeTimeoutException"),
-          cause("no answer in time", "SocketException", "timed out"),
-          cause("no answer in time", "VertxException NoStackTraceThrowable", "^timeout$"),
+          cause(TIMEOUT, "SocketException", "timed out"),
+          cause(TIMEOUT, "VertxException NoStackTraceThrowable", "^timeout$"),
           cause("the connection was refused", "ConnectException"),
           cause(
               "the connection was closed",
@@ -141,6 +142,11 @@ public final class PlainWords {
         .map(name -> " than " + name.group(1))
         .findFirst()
         .orElse("");
+  }
+
+  /** Whether any library reports a timeout in this failure or its causes. */
+  public static boolean isTimeout(Throwable failure) {
+    return known(failure).filter(TIMEOUT::equals).isPresent();
   }
 
   /** The cause in fixed words, which quote nothing; empty if it is none of the usual causes. */

@@ -1,5 +1,6 @@
 package io.clusterapi.provider.driver;
 
+import io.clusterapi.failure.PlainWords;
 import io.clusterapi.loop.credential.Logins;
 import io.clusterapi.loop.operation.FailedCall;
 import io.clusterapi.loop.operation.OperationFailure;
@@ -39,22 +40,18 @@ public final class CloudException extends RuntimeException {
     return receipt.status() != 0;
   }
 
-  /**
-   * Whether the cloud may still be working on the request. The timeouts of the HTTP libraries have
-   * no common type.
-   */
+  /** Whether the cloud may still be working on the request. */
   boolean isTimeout() {
     if (failure.category() != CloudFailure.Category.UNKNOWN_OUTCOME) {
       return false;
     }
-    boolean timeout = receipt.status() == HttpURLConnection.HTTP_GATEWAY_TIMEOUT;
     for (Throwable cause = getCause(); cause != null; cause = cause.getCause()) {
       if (cause instanceof ConnectException) {
         return false;
       }
-      timeout |= cause.getClass().getName().endsWith("TimeoutException");
     }
-    return timeout;
+    return receipt.status() == HttpURLConnection.HTTP_GATEWAY_TIMEOUT
+        || (getCause() != null && PlainWords.isTimeout(getCause()));
   }
 
   CloudException retryingAfter(Duration pause) {
