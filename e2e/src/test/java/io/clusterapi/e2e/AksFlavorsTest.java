@@ -13,10 +13,12 @@ import io.clusterapi.model.Groups;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.UsedSecrets;
+import io.clusterapi.model.usage.UsageMarks;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +40,10 @@ class AksFlavorsTest {
     awaitNodes(aks, 2);
     autoscaleForAWhile(aks);
     replaceAllMachines(aks);
+    cancelTheDeletionOfTheSystemPool(aks, file, "MachinePool");
+    cancelTheDeletionOfTheSystemPool(aks, file, "AzureASOManagedMachinePool");
+    renameTheSystemPool(aks, "system", "renamed");
+    renameTheSystemPool(aks, "renamed", "system");
     replaceTheSystemPool(aks);
 
     deleteAll(aks, file);
@@ -103,6 +109,70 @@ class AksFlavorsTest {
                             && !first.contains(machine.at("/metadata/name").asText()))
                 .toList()
                 .equals(List.of(true, true, true)));
+  }
+
+  private void cancelTheDeletionOfTheSystemPool(ClassCluster aks, Bundle file, String kind)
+      throws InterruptedException {
+    TestCluster cluster = aks.cluster();
+    String name = cluster.name() + "-system";
+    String version =
+        file.objects().stream()
+            .filter(object -> object.path("kind").asText().equals(kind))
+            .findFirst()
+            .orElseThrow()
+            .path("apiVersion")
+            .asText();
+    Supplier<JsonNode> metadata =
+        () ->
+            stack
+                .api()
+                .get(version, kind, cluster.namespace(), name)
+                .orElseThrow()
+                .path("metadata");
+    stack.api().delete(version, kind, cluster.namespace(), name);
+    cluster.await("the wait", () -> metadata.get().path("annotations").has(UsageMarks.USED_BY));
+
+    ObjectNode patch = Mapper.json().createObjectNode();
+    patch.withObject("/metadata/annotations").putNull(UsageMarks.USED_BY);
+    stack.api().patch(version, kind, cluster.namespace(), name, patch);
+
+    assertThat(metadata.get().has("deletionTimestamp")).isFalse();
+    cluster.await(
+        "the recovery", () -> !pool(aks, "system").toString().contains("last System pool"));
+  }
+
+  private void renameTheSystemPool(ClassCluster aks, String from, String to)
+      throws InterruptedException {
+    TestCluster cluster = aks.cluster();
+    Supplier<List<String>> nodes =
+        () ->
+            cluster.machines().stream()
+                .map(
+                    one ->
+                        one.at("/spec/providerID").asText()
+                            + " "
+                            + one.at("/status/nodeInfo/systemUUID").asText())
+                .sorted()
+                .toList();
+    List<String> before = nodes.get();
+    ObjectNode renamed = pool(aks, from).retain("apiVersion", "kind", "spec");
+    renamed.withObject("/spec").remove("providerIDList");
+    renamed
+        .putObject("metadata")
+        .put("namespace", cluster.namespace())
+        .put("name", cluster.name() + "-" + to);
+    stack.api().apply(renamed);
+
+    stack
+        .api()
+        .delete(TestCluster.CORE, "MachinePool", cluster.namespace(), cluster.name() + "-" + from);
+
+    cluster.await(
+        "the handover",
+        () -> pool(aks, from).isEmpty() && pool(aks, to).at("/status/readyReplicas").asInt() == 1);
+    assertThat(nodes.get()).isEqualTo(before);
+    assertThat(cluster.machines())
+        .noneMatch(machine -> machine.path("metadata").has("deletionTimestamp"));
   }
 
   private void replaceTheSystemPool(ClassCluster aks) throws InterruptedException {

@@ -18,6 +18,7 @@ import io.clusterapi.model.Kinds;
 import io.clusterapi.model.rollout.PoolSettings;
 import io.clusterapi.model.rollout.PoolTerms;
 import io.clusterapi.model.rollout.ReplacingFields;
+import io.clusterapi.model.usage.UsageMarks;
 import io.clusterapi.planning.Note;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.DesiredParts;
@@ -163,6 +164,11 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
     return Optional.of(parts);
   }
 
+  /** Whether the cloud would reject the deletion of the group, which has not begun. */
+  protected boolean isIndispensable(P object, Parts parts, ClusterSnapshot snapshot) {
+    return false;
+  }
+
   /** The parts worth storing. A pool whose instances are parts forgets those that have ended. */
   protected Parts prune(Parts parts) {
     return parts;
@@ -177,7 +183,7 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
     if (Marks.paused(object, snapshot.view(ClusterDesired.class))) {
       return scope.build();
     }
-    if (Marks.deleting(object)) {
+    if (Marks.deleting(object) && !holdDeletion(scope)) {
       remove(scope);
     } else {
       request(object, snapshot)
@@ -200,6 +206,18 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
               });
     }
     return scope.build();
+  }
+
+  /** While the deletion waits, the group is maintained, and the deletion can be canceled. */
+  private boolean holdDeletion(PlanningScope<P, Parts> scope) {
+    P object = scope.object();
+    Optional<String> user =
+        request(object, scope.snapshot())
+            .filter(request -> !request.getDiscarded() && Marks.hasFinalizer(object, finalizer()))
+            .filter(any -> isIndispensable(object, scope.memory(), scope.snapshot()))
+            .map(request -> OWNER + " " + request.getMeta().getName());
+    UsageMarks.setWaiting(object.getMetadata(), user);
+    return user.isPresent();
   }
 
   private Optional<Obstacle> build(PlanningScope<P, Parts> scope, PoolInstancesDesired request) {

@@ -1,5 +1,6 @@
 package io.clusterapi.provider.lifecycle;
 
+import io.clusterapi.events.MachinePoolDesired;
 import io.clusterapi.events.Meta;
 import io.clusterapi.events.PoolInstancesDesired;
 import io.clusterapi.events.PoolInstancesObserved;
@@ -9,6 +10,7 @@ import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.usage.UsageMarks;
 import io.clusterapi.planning.Note;
 import io.clusterapi.schemas.Topics;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -31,7 +33,9 @@ public final class PoolAdoption<P extends HasMetadata> implements ClusterPlanner
 
   @Override
   public boolean isAffectedBy(Object change) {
-    return type.isInstance(change) || change instanceof PoolInstancesDesired;
+    return type.isInstance(change)
+        || change instanceof PoolInstancesDesired
+        || (change instanceof MachinePoolDesired pool && pool.getMeta().getDeletedAt() != null);
   }
 
   @Override
@@ -41,7 +45,9 @@ public final class PoolAdoption<P extends HasMetadata> implements ClusterPlanner
     Set<String> named = new HashSet<>();
     for (PoolInstancesDesired request : snapshot.views(PoolInstancesDesired.class)) {
       Reference reference = request.getInfrastructureRef();
-      if (reference.getKind().equals(kind) && named.add(reference.getName())) {
+      if (reference.getKind().equals(kind)
+          && !isStuck(request.getMeta().getName(), snapshot)
+          && named.add(reference.getName())) {
         snapshot
             .sharedNamed(type, reference.getName())
             .filter(pool -> isAdoptable(pool, request.getMeta(), snapshot))
@@ -62,7 +68,18 @@ public final class PoolAdoption<P extends HasMetadata> implements ClusterPlanner
     return effects;
   }
 
-  /** A restored MachinePool has a new UID, and takes over from the owner of its name. */
+  /** Whether a MachinePool's deletion waits because the cloud cannot delete its group. */
+  private static boolean isStuck(String machinePool, ClusterSnapshot snapshot) {
+    return snapshot
+        .view(MachinePoolDesired.class, InfraPoolController.OWNER, machinePool)
+        .filter(pool -> pool.getMeta().getAnnotations().containsKey(UsageMarks.USED_BY))
+        .isPresent();
+  }
+
+  /**
+   * A restored MachinePool has a new UID, and takes over from the owner of its name. A renamed one
+   * takes over from an owner that {@link #isStuck}.
+   */
   private boolean isAdoptable(P pool, Meta owner, ClusterSnapshot snapshot) {
     boolean adopted =
         Marks.ownedBy(pool, owner.getUid())
@@ -70,7 +87,9 @@ public final class PoolAdoption<P extends HasMetadata> implements ClusterPlanner
     return !adopted
         && !Marks.deleting(pool)
         && Marks.owner(pool, InfraPoolController.OWNER)
-            .map(other -> other.getName().equals(owner.getName()))
+            .map(
+                other ->
+                    other.getName().equals(owner.getName()) || isStuck(other.getName(), snapshot))
             .orElse(true);
   }
 

@@ -1,5 +1,7 @@
 package io.clusterapi.http.deletion;
 
+import static io.clusterapi.model.usage.UsageMarks.LAST_APPLIED;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.loop.persistence.StoredResource;
@@ -16,7 +18,6 @@ import java.util.List;
  */
 public final class PendingDeletions {
   private static final String ANNOTATIONS = "/metadata/annotations";
-  private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
 
   private PendingDeletions() {}
 
@@ -33,12 +34,11 @@ public final class PendingDeletions {
               UsageMarks.USED_BY,
               ObjectUser.describeIn(object.at("/metadata/namespace").asText(), awaited));
     }
-    // kubectl apply sends nothing while this text equals its manifest. The space keeps it valid
-    // JSON.
     if (isMarked(object) && object.at(ANNOTATIONS).has(LAST_APPLIED)) {
       object
           .withObject(ANNOTATIONS)
-          .put(LAST_APPLIED, object.at(ANNOTATIONS).path(LAST_APPLIED).asText() + " ");
+          .put(
+              LAST_APPLIED, UsageMarks.outdate(object.at(ANNOTATIONS).path(LAST_APPLIED).asText()));
     }
   }
 

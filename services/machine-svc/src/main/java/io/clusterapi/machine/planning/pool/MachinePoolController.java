@@ -30,6 +30,7 @@ import io.clusterapi.model.core.MachinePoolStatus;
 import io.clusterapi.model.core.MachineSet;
 import io.clusterapi.model.core.MachineSpec;
 import io.clusterapi.model.rollout.PoolTerms;
+import io.clusterapi.model.usage.UsageMarks;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
 import java.time.Duration;
@@ -235,7 +236,9 @@ public final class MachinePoolController implements Controller<MachinePool> {
    * cannot change the group.
    */
   private static void delete(List<Machine> machines, PoolScope scope) {
-    if (scope.findKeep().isPresent()) {
+    Optional<String> user = scope.findKeep().map(why -> "Cluster " + scope.snapshot().cluster());
+    UsageMarks.setWaiting(scope.object().getMetadata(), user);
+    if (user.isPresent() || PoolMachines.awaitsSuccessors(machines, scope)) {
       return;
     }
     machines.forEach(

@@ -1,6 +1,7 @@
 package io.clusterapi.machine.planning.pool;
 
 import io.clusterapi.events.PoolInstance;
+import io.clusterapi.events.PoolInstancesObserved;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.machine.planning.machine.Adoption;
 import io.clusterapi.machine.planning.machine.Duplicates;
@@ -14,6 +15,7 @@ import io.clusterapi.machine.planning.state.MachineReason;
 import io.clusterapi.machine.planning.state.Objects;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.core.ContractVersionedObjectReference;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachinePool;
 import io.clusterapi.model.core.MachineSet;
@@ -233,6 +235,32 @@ public final class PoolMachines {
                   instance.getProviderId())));
     }
     return !missing.isEmpty();
+  }
+
+  /**
+   * Whether another pool has taken over the infrastructure pool, and has no Machine yet for the
+   * instance of one of these. Once it has, they are {@link Duplicates}, whose Nodes are not
+   * drained.
+   */
+  static boolean awaitsSuccessors(List<Machine> machines, PoolScope scope) {
+    ContractVersionedObjectReference infrastructure = scope.template().infrastructureRef;
+    MachinePool pool = scope.object();
+    Set<String> open = new HashSet<>();
+    scope
+        .snapshot()
+        .view(PoolInstancesObserved.class, infrastructure.kind, infrastructure.name)
+        .filter(
+            report ->
+                report.getMeta().getOwners().stream()
+                    .noneMatch(owner -> owner.getName().equals(scope.name())))
+        .ifPresent(report -> report.getInstances().forEach(one -> open.add(one.getProviderId())));
+    if (open.isEmpty()) {
+      return false;
+    }
+    scope.snapshot().all(Machine.class).stream()
+        .filter(machine -> !Objects.isControlledBy(machine, pool))
+        .forEach(machine -> open.remove(machine.getSpec().providerID));
+    return machines.stream().anyMatch(machine -> open.contains(machine.getSpec().providerID));
   }
 
   private static boolean isMissingForGood(

@@ -11,6 +11,7 @@ import io.clusterapi.machine.planning.World;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.core.MachinePool;
 import io.clusterapi.model.rollout.PoolTerms;
+import io.clusterapi.model.usage.UsageMarks;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -102,6 +103,7 @@ class ManagedPoolTest {
     pool.settle();
     assertThat(MachinePoolTest.drains(pool)).isZero();
     assertThat(pool.condition("Deleting").getMessage()).isEqualTo("It is the last one");
+    assertThat(pool.pool().getMetadata().getAnnotations()).containsKey(UsageMarks.USED_BY);
 
     pool.manage(false, null);
     pool.settle(

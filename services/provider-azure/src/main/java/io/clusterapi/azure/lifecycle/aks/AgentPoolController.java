@@ -209,6 +209,22 @@ public final class AgentPoolController<P extends HasMetadata, C extends HasMetad
             kept.orElse(null)));
   }
 
+  @Override
+  protected boolean isIndispensable(P pool, Parts parts, ClusterSnapshot snapshot) {
+    boolean begun =
+        parts.part(AgentPool.KEY).filter(part -> part.phase() == PartPhase.TERMINATING).isPresent();
+    return !begun
+        && !isClusterLeaving(snapshot)
+        && family
+            .describe(infrastructure(snapshot).orElseThrow(), snapshot)
+            .part()
+            .filter(cluster -> cluster.exists() || cluster.phase() == PartPhase.INTENDED)
+            .isPresent()
+        && DeclaredPool.of(pool, adapter, snapshot)
+            .filter(declared -> declared.isLastSystemPool(parts, adapter))
+            .isPresent();
+  }
+
   private boolean isClusterLeaving(ClusterSnapshot snapshot) {
     return isClusterDeleted(snapshot) || infrastructure(snapshot).map(Marks::deleting).orElse(true);
   }

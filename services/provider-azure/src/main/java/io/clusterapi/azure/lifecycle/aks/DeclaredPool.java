@@ -69,6 +69,16 @@ record DeclaredPool(HasMetadata object, EmbeddedResource resource, ClusterSnapsh
         resource, cluster, request, parts().asMarked(object).getMetadata().getUid());
   }
 
+  /** For a deleted pool. The declarations decide until the pool has been observed. */
+  boolean isLastSystemPool(Parts known, PoolAdapter<?> adapter) {
+    if (AgentPoolState.of(known).isPresent()) {
+      return findNeed(known, adapter).isPresent();
+    }
+    return AgentPool.isSystem(resource.spec())
+        && all(adapter, snapshot).stream()
+            .noneMatch(other -> !other.isLeaving() && AgentPool.isSystem(other.resource.spec()));
+  }
+
   /** Why the deleted pool must stay. Two System pools that are deleted together both stay. */
   Optional<String> findNeed(Parts known, PoolAdapter<?> adapter) {
     return AgentPoolState.of(known)
