@@ -117,7 +117,7 @@ export class CreateScreen {
       <div class="column">
         ${this.#clusterCard(basics, clusterClass, classes)}
         <section class="card"><h2>Machines</h2><div class="grid">
-          ${hasMachines(clusterClass) ? field(basics, { id: "controlPlane", label: "Control plane", type: "count", hint: "Three survive the loss of one." }) : nothing}
+          ${hasMachines(clusterClass) ? field(basics, { id: "controlPlane", label: "Control plane", type: "count", hint: "Three Machines tolerate the loss of one." }) : nothing}
           ${workerGroups(clusterClass).map((group) => field(basics, { id: group.name, label: `Workers ${group.name}`, type: "count", hint: `Of the class ${group.class}. 0 leaves them out.` }))}
         </div></section>
         ${fields.length === 0 ? nothing : html`<section class="card"><h2>Variables of the class</h2>

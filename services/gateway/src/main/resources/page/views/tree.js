@@ -21,7 +21,7 @@ function size({ spec, status }) {
 function note({ object, state, children }, objects) {
   if (state.tone !== "good") return children.some((child) => child.state.tone !== "good") && object.kind !== "Machine" ? "" : cause(state.message);
   const parts = object.kind === "Cluster" ? [] : partsOf(object, objects);
-  return parts.length > 1 ? `${count(parts.length, "part")} in the cloud` : parts[0]?.id;
+  return parts.length > 1 ? count(parts.length, "cloud resource") : parts[0]?.id;
 }
 
 export class TreeView {

@@ -147,7 +147,7 @@ class SafeguardsPageTest {
         "[data-plan=planned]",
         "2 machines will be deleted",
         "resources in the cloud",
-        "4 keys",
+        "4 Secrets with certificates and credentials",
         "The snapshots are kept");
     user.choose("grace", "In a day");
     user.fill("name", "shop");

@@ -1,4 +1,4 @@
-# A cluster on AWS with the cloud controller and EBS volumes.
+# A cluster on AWS with the cloud controller manager and EBS volumes.
 # clusterctl appends the chart that NETWORK_PLUGIN names.
 #define owner ${CLUSTER_NAME}
 #define owner-label cluster.x-k8s.io/cluster-name

@@ -1,4 +1,4 @@
-# A cluster on Azure with the cloud controller and managed disks.
+# A cluster on Azure with the cloud controller manager and managed disks.
 # clusterctl appends the chart that NETWORK_PLUGIN names.
 #define owner ${CLUSTER_NAME}
 #define owner-label cluster.x-k8s.io/cluster-name
@@ -126,7 +126,7 @@ spec:
     spec:
       vmSize: "${AZURE_CONTROL_PLANE_MACHINE_TYPE:=Standard_D2s_v3}"
       sshPublicKey: "${AZURE_SSH_PUBLIC_KEY_B64:=}"
-      # The add-ons use this identity, so no machine gets the password of the plane.
+      # The add-ons use this identity, so no machine gets the password of the management plane.
       identity: UserAssigned
       userAssignedIdentities:
       - providerID: "azure://${AZURE_CONTROL_PLANE_IDENTITY}"

@@ -1,4 +1,4 @@
-# The cluster of cluster-template.yaml, made from a ClusterClass that its namespace shares.
+# The cluster of cluster-template.yaml, created from a ClusterClass that all clusters in its namespace can share.
 # The Cluster comes before its class, so that kubectl delete -f removes both.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
@@ -90,7 +90,7 @@ spec:
     spec:
       kubeadmConfigSpec:
         postKubeadmCommands:
-        # The first machine applies the network plug-in and the storage class that its image brings.
+        # The first machine applies the CNI plugin and the StorageClass that its image contains.
         - |
           if [ -f /run/kubeadm/kubeadm.yaml ] && [ -d /kind/manifests ]; then
             pods=$(sed -n 's/^ *podSubnet: *"*\([^"]*\).*/\1/p' /run/kubeadm/kubeadm.yaml)

@@ -1,4 +1,4 @@
-# A cluster on Docker or Podman: each machine is a container, and HAProxy stands before the control plane.
+# A cluster on Docker or Podman: each machine is a container, and HAProxy is the load balancer of the control plane.
 # The Machine's version chooses the node image. The provider tells each Node which container it is.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
@@ -45,7 +45,7 @@ spec:
         name: "${CLUSTER_NAME}-control-plane"
   kubeadmConfigSpec:
     postKubeadmCommands:
-    # The first machine applies the network plug-in and the storage class that its image brings.
+    # The first machine applies the CNI plugin and the StorageClass that its image contains.
     - |
       if [ -f /run/kubeadm/kubeadm.yaml ] && [ -d /kind/manifests ]; then
         pods=$(sed -n 's/^ *podSubnet: *"*\([^"]*\).*/\1/p' /run/kubeadm/kubeadm.yaml)

@@ -1,4 +1,4 @@
-# A cluster on MAAS, which has no cloud controller and no volumes.
+# A cluster on MAAS, which has no cloud controller manager and no CSI driver.
 # clusterctl appends the chart that NETWORK_PLUGIN names.
 #define owner ${CLUSTER_NAME}
 #define owner-label cluster.x-k8s.io/cluster-name

@@ -1,4 +1,4 @@
-# A cluster on MAAS: a name in its DNS leads to the control plane; machines are picked by size, pool and tag.
+# A cluster on MAAS: a DNS name in MAAS resolves to the control plane, and servers are selected by size, pool and tag.
 # The provider tells each Node which machine it is, so no cloud controller manager is needed.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster

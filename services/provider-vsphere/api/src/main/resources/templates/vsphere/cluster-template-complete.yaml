@@ -1,4 +1,4 @@
-# A cluster on vSphere with kube-vip, the cloud controller and volumes.
+# A cluster on vSphere with kube-vip, the cloud controller manager and the CSI driver.
 # clusterctl appends the chart that NETWORK_PLUGIN names.
 #define owner ${CLUSTER_NAME}
 #define owner-label cluster.x-k8s.io/cluster-name

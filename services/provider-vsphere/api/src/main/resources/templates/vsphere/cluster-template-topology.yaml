@@ -1,4 +1,4 @@
-# The cluster of cluster-template.yaml, made from a ClusterClass that its namespace shares.
+# The cluster of cluster-template.yaml, created from a ClusterClass that all clusters in its namespace can share.
 # The Cluster comes before its class, so that kubectl delete -f removes both.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster

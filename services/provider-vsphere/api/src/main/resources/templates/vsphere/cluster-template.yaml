@@ -1,4 +1,4 @@
-# A cluster on vSphere: kube-vip on the control plane machines answers at CONTROL_PLANE_ENDPOINT_IP, which has to be free in their network.
+# A cluster on vSphere: kube-vip on the control plane machines serves CONTROL_PLANE_ENDPOINT_IP, which must be unused in their network.
 # Machines name themselves to the cloud by kubelet's --provider-id, so no cloud controller manager is needed.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
