@@ -136,9 +136,14 @@ final class DataCenter implements BeforeAllCallback, AfterEachCallback, AfterAll
   /** The Debian package of the programs as they were last built, in the shared directory. */
   Path deb() throws IOException {
     if (deb == null) {
-      deb = debWith(Map.of());
+      String released = System.getProperty("capi.e2e.deb");
+      deb = released == null ? debWith(Map.of()) : share(Path.of(released));
     }
     return deb;
+  }
+
+  private Path share(Path file) throws IOException {
+    return Files.copy(file, shared().resolve(file.getFileName()));
   }
 
   /** The package of another build, in which these files are added or replaced by these texts. */
