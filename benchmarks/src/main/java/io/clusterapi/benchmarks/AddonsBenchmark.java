@@ -76,7 +76,7 @@ final class AddonsBenchmark extends Benchmark {
 
   @Override
   String measures() {
-    return "CPU, memory and calls of Helm for one chart in many clusters, and for releases that stay the same.";
+    return "CPU, memory and Helm calls to install one chart in many clusters, and for unchanged releases.";
   }
 
   @Override

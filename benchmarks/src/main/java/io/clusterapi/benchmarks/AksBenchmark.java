@@ -42,7 +42,7 @@ final class AksBenchmark extends Benchmark {
   @Option(
       names = "--rest",
       defaultValue = "3600",
-      description = "Seconds at rest (default: ${DEFAULT-VALUE}).")
+      description = "Idle seconds (default: ${DEFAULT-VALUE}).")
   private int rest = 3600;
 
   private final Samples figures = new Samples();
@@ -59,7 +59,7 @@ final class AksBenchmark extends Benchmark {
 
   @Override
   String measures() {
-    return "Calls to Azure while one AKS cluster is created, scaled, upgraded, left alone and deleted.";
+    return "Calls to Azure while one AKS cluster is created, scaled, upgraded, idle and deleted.";
   }
 
   @Override

@@ -21,8 +21,7 @@ abstract class Benchmark implements java.util.concurrent.Callable<Integer> {
   @Option(
       names = "--runs",
       paramLabel = "TIMES",
-      description =
-          "How often it is measured; of several runs the median, least and most are told.")
+      description = "The number of runs. The result shows their median, minimum and maximum.")
   private int runs;
 
   /** The benchmark's name on the command line. */

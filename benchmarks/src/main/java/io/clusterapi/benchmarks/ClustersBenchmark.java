@@ -76,7 +76,7 @@ final class ClustersBenchmark extends Benchmark {
       names = "--pool",
       defaultValue = "cold",
       description =
-          "cold: RSA keys are made when they are needed; warm: all are there before the first cluster (default: ${DEFAULT-VALUE}).")
+          "cold generates RSA keys on demand; warm generates all before the first cluster (default: ${DEFAULT-VALUE}).")
   private Pool pool = Pool.cold;
 
   @Option(
@@ -88,7 +88,7 @@ final class ClustersBenchmark extends Benchmark {
   @Option(
       names = "--wait",
       description =
-          "Each writer waits until its cluster is ready before it applies the next, as jobs of a pipeline do; else all are applied at once.")
+          "Each writer waits until its cluster is ready before it applies the next, as a pipeline does. By default, all are applied at once.")
   private boolean waiting;
 
   @Option(
@@ -100,12 +100,11 @@ final class ClustersBenchmark extends Benchmark {
   @Option(
       names = "--warm-up",
       defaultValue = "16",
-      description = "Clusters made and deleted before (default: ${DEFAULT-VALUE}).")
+      description =
+          "Clusters that are created and deleted before the measurement (default: ${DEFAULT-VALUE}).")
   private int warmUp = 16;
 
-  @Option(
-      names = "--by-class",
-      description = "Show of which classes the live objects of each service are.")
+  @Option(names = "--by-class", description = "Show each service's live objects by class.")
   private boolean byClass;
 
   /** Further benchmarks that can run while the clusters exist. */
@@ -117,8 +116,7 @@ final class ClustersBenchmark extends Benchmark {
   @Option(
       names = "--also",
       split = ",",
-      description =
-          "Measure idle or restart, or both, with the clusters in place before they are deleted: making a thousand takes longer than both.")
+      description = "Also run idle, restart or both before the clusters are deleted.")
   private List<Also> also = List.of();
 
   @Option(
@@ -134,7 +132,7 @@ final class ClustersBenchmark extends Benchmark {
 
   @Override
   String measures() {
-    return "Clusters created through the public API until all are ready, and their deletion: time, CPU, writes and memory of each.";
+    return "Time, CPU, writes and memory to create clusters through the public API, and to delete them.";
   }
 
   @Override

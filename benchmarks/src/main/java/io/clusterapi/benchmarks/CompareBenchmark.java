@@ -34,7 +34,7 @@ final class CompareBenchmark extends Benchmark {
   @Option(
       names = "--with",
       required = true,
-      paramLabel = "FOLDER",
+      paramLabel = "DIRECTORY",
       description = "A checkout of the other build, such as an earlier release.")
   private Path other;
 
@@ -42,14 +42,14 @@ final class CompareBenchmark extends Benchmark {
       names = "--rest",
       defaultValue = "60",
       description =
-          "Seconds of rest before memory is read, and before and while CPU at rest is read (default: ${DEFAULT-VALUE}).")
+          "Idle seconds before memory is read, and before and while idle CPU is measured (default: ${DEFAULT-VALUE}).")
   private int rest = 60;
 
   @Option(
       names = "--fleet",
       paramLabel = "CLUSTERS",
       description =
-          "Measure only CPU and live objects at rest, with this many clusters. The other build makes them, with ECDSA keys and no workers.")
+          "Measure only idle CPU and live objects, with this many clusters. The other build creates them, with ECDSA keys and no workers.")
   private int fleet;
 
   @Option(names = "--idle", description = "Measure only the start and the idle memory.")
@@ -65,7 +65,7 @@ final class CompareBenchmark extends Benchmark {
 
   @Override
   String measures() {
-    return "Start, idle memory, the cost of a cluster and of rest, each as a ratio to another build in the same run.";
+    return "Startup time, idle memory, CPU per cluster and idle CPU, compared with another build in the same run.";
   }
 
   @Override

@@ -22,7 +22,7 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "copies",
     description =
-        "Makes one AWS cluster and copies its stored data, for growth --state and compare --state.",
+        "Creates one AWS cluster and copies its stored data, for growth --state and compare --state.",
     sortOptions = false,
     mixinStandardHelpOptions = true)
 final class CopiesCommand implements Callable<Integer> {
@@ -39,14 +39,14 @@ final class CopiesCommand implements Callable<Integer> {
   @Option(
       names = "--state",
       required = true,
-      paramLabel = "FOLDER",
-      description = "A new folder for the stack's data.")
+      paramLabel = "DIRECTORY",
+      description = "A new directory for the stack's data.")
   private Path state;
 
   @Option(
       names = "--with",
-      paramLabel = "FOLDER",
-      description = "A checkout of another build, which makes the first cluster.")
+      paramLabel = "DIRECTORY",
+      description = "A checkout of another build, which creates the first cluster.")
   private Optional<Path> other = Optional.empty();
 
   @Override
@@ -56,7 +56,7 @@ final class CopiesCommand implements Callable<Integer> {
           "Found --clusters %d.".formatted(clusters), "Choose from 1 to " + Copies.MOST + ".");
     }
     if (Files.exists(state)) {
-      throw new Failure("--state %s exists.".formatted(state), "Name a new folder.");
+      throw new Failure("--state %s exists.".formatted(state), "Specify a new directory.");
     }
     makeOriginal();
     bench.say("The first cluster is ready. Copying it.");

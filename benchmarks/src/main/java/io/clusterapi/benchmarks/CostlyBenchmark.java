@@ -36,7 +36,7 @@ final class CostlyBenchmark extends Benchmark {
 
   @Override
   String measures() {
-    return "The answer to each costly class or Cluster, the services' peak memory, and another cluster's scaling beside it.";
+    return "Response time and peak memory for expensive ClusterClasses and Clusters, and their effect on another cluster.";
   }
 
   @Override

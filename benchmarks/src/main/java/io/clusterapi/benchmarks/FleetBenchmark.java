@@ -55,7 +55,7 @@ final class FleetBenchmark extends Benchmark {
 
   @Override
   String measures() {
-    return "The web page in Chromium: the first view of the fleet, and a change until it is on screen.";
+    return "The time until the web UI shows the fleet in Chromium, and until it shows a change.";
   }
 
   @Override

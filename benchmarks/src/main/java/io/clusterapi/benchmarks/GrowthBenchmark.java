@@ -49,7 +49,7 @@ final class GrowthBenchmark extends Benchmark {
       names = {"-N", "--clusters"},
       split = ",",
       defaultValue = "500,1000",
-      description = "How many there are after each step (default: ${DEFAULT-VALUE}).")
+      description = "The number of clusters after each step (default: ${DEFAULT-VALUE}).")
   private List<Integer> counts = List.of(500, 1000);
 
   @Option(
@@ -78,7 +78,7 @@ final class GrowthBenchmark extends Benchmark {
       paramLabel = "SECONDS",
       defaultValue = "0",
       description =
-          "How long the stack is watched at rest at the end of each run, before its Clusters are listed and some are scaled (default: ${DEFAULT-VALUE}).")
+          "How long the idle stack is measured at the end of each run, before its Clusters are listed and some are scaled (default: ${DEFAULT-VALUE}).")
   private int rest;
 
   @Mixin private ClusterOptions each = new ClusterOptions();
@@ -102,7 +102,7 @@ final class GrowthBenchmark extends Benchmark {
 
   @Override
   String measures() {
-    return "Clusters made in steps, each beside those there are, in a new stack each time: time, CPU, writes and memory from the first cluster to the end of each step.";
+    return "Time, CPU, writes and memory while a fleet grows in steps, from the first cluster to the end of each step.";
   }
 
   @Override

@@ -44,14 +44,15 @@ final class HopsBenchmark extends Benchmark {
       names = "--only",
       paramLabel = "PATTERN",
       defaultValue = "io.clusterapi.benchmarks.hops",
-      description = "Only those whose class or method this regular expression finds.")
+      description =
+          "Run only the benchmarks whose class or method matches this regular expression.")
   private String only = "io.clusterapi.benchmarks.hops";
 
   @Option(
       names = "--seconds",
       defaultValue = "2",
       description =
-          "How long each of five measurements of a run, a JVM of its own, is (default: ${DEFAULT-VALUE}).")
+          "The duration of each of a run's five measurements (default: ${DEFAULT-VALUE}).")
   private int seconds = 2;
 
   @Override

@@ -29,7 +29,7 @@ final class IdleBenchmark extends Benchmark {
       names = {"-N", "--clusters"},
       split = ",",
       defaultValue = "0,100",
-      description = "Clusters in place; several numbers, growing (default: ${DEFAULT-VALUE}).")
+      description = "The numbers of clusters, in ascending order (default: ${DEFAULT-VALUE}).")
   private List<Integer> counts = List.of(0, 100);
 
   @Option(
@@ -55,7 +55,7 @@ final class IdleBenchmark extends Benchmark {
 
   @Override
   String measures() {
-    return "CPU, writes and calls to the cloud a minute while nothing is asked for, without clusters and with some in place.";
+    return "CPU, writes and cloud calls of an idle management plane, with and without clusters.";
   }
 
   @Override

@@ -67,7 +67,7 @@ final class LargeClusterBenchmark extends Benchmark {
 
   @Override
   String measures() {
-    return "The CPU of a machine that is made, replaced, added or deleted in one large cluster, against a small cluster.";
+    return "CPU to create, replace or delete a Machine in one large cluster, compared with a small cluster.";
   }
 
   @Override

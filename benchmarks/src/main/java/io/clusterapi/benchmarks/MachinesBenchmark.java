@@ -41,7 +41,7 @@ final class MachinesBenchmark extends Benchmark {
       names = "--machines",
       split = ",",
       defaultValue = "50,500",
-      description = "How many; several numbers, growing (default: ${DEFAULT-VALUE}).")
+      description = "The numbers of Machines, in ascending order (default: ${DEFAULT-VALUE}).")
   private List<Integer> counts = List.of(50, 500);
 
   @Option(
@@ -58,7 +58,7 @@ final class MachinesBenchmark extends Benchmark {
 
   @Override
   String measures() {
-    return "Calls to the cloud while machines of one cluster are only watched, by how many there are.";
+    return "Cloud calls for an idle cluster, by its number of Machines.";
   }
 
   @Override

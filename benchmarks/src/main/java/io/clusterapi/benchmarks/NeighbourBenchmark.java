@@ -42,7 +42,8 @@ final class NeighbourBenchmark extends Benchmark {
   @Option(
       names = {"-N", "--clusters"},
       defaultValue = "500",
-      description = "Clusters that the other namespace makes at once (default: ${DEFAULT-VALUE}).")
+      description =
+          "Clusters that the other namespace creates at once (default: ${DEFAULT-VALUE}).")
   private int count = 500;
 
   @Mixin private ClusterOptions each = new ClusterOptions();
@@ -60,7 +61,7 @@ final class NeighbourBenchmark extends Benchmark {
 
   @Override
   String measures() {
-    return "The time until one more worker is ready: alone, and while another namespace makes or deletes many clusters.";
+    return "The time until one more worker is ready: alone, and while another namespace creates or deletes many clusters.";
   }
 
   @Override

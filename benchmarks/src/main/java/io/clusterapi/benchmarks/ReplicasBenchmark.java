@@ -31,7 +31,7 @@ final class ReplicasBenchmark extends Benchmark {
   @Option(
       names = {"-N", "--clusters"},
       defaultValue = "60",
-      description = "Clusters that are made under the limit (default: ${DEFAULT-VALUE}).")
+      description = "Clusters that are created under the CPU limit (default: ${DEFAULT-VALUE}).")
   private int count = 60;
 
   @Option(
@@ -44,7 +44,7 @@ final class ReplicasBenchmark extends Benchmark {
       names = "--warm-up",
       defaultValue = "10",
       description =
-          "Clusters for each replica that are made first, without the limit (default: ${DEFAULT-VALUE}).")
+          "Clusters for each replica that are created first, without the limit (default: ${DEFAULT-VALUE}).")
   private int warmUp = 10;
 
   @Override
@@ -54,7 +54,7 @@ final class ReplicasBenchmark extends Benchmark {
 
   @Override
   String measures() {
-    return "Clusters a minute with one replica of each service and with two active ones, each held to the same share of a core.";
+    return "Clusters per minute with one and with two active replicas of each service, each with the same CPU limit.";
   }
 
   @Override

@@ -72,7 +72,7 @@ final class RestartBenchmark extends Benchmark {
 
   @Override
   String measures() {
-    return "Each service killed with clusters in place and started again: failed writes, and the time until it is ready, serves a change and has caught up.";
+    return "Failed writes after each service is killed, and the time until it is ready, handles a change and has caught up.";
   }
 
   @Override

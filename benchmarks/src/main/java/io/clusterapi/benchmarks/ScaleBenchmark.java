@@ -43,7 +43,7 @@ final class ScaleBenchmark extends Benchmark {
       names = "--rounds",
       defaultValue = "10",
       description =
-          "How often it is scaled up and down in each run (default: ${DEFAULT-VALUE}); by itself five runs at rest, one beside others.")
+          "How often it is scaled up and down in each run (default: ${DEFAULT-VALUE}). There are five runs by default, or one with --load.")
   private int rounds = 10;
 
   @Option(
@@ -51,13 +51,13 @@ final class ScaleBenchmark extends Benchmark {
       paramLabel = "ROUNDS",
       defaultValue = "10",
       description =
-          "Rounds before the first that counts (default: ${DEFAULT-VALUE}): services compile what a machine needs while its first few dozen are made.")
+          "Rounds before the measurement, in which the JVMs compile their code (default: ${DEFAULT-VALUE}).")
   private int warmUpRounds = 10;
 
   @Option(
       names = "--load",
       defaultValue = "0",
-      description = "Clusters that are being made meanwhile (default: ${DEFAULT-VALUE}).")
+      description = "Clusters that are created at the same time (default: ${DEFAULT-VALUE}).")
   private int load;
 
   @Option(
@@ -74,7 +74,7 @@ final class ScaleBenchmark extends Benchmark {
 
   @Override
   String measures() {
-    return "Scaling 3 to 5 to 3 machines: from sending the change to the command for each machine, to the cloud's being asked, to all ready.";
+    return "Scaling from 3 to 5 Machines and back: the time until each command, until each cloud call, and until all are ready.";
   }
 
   @Override

@@ -21,14 +21,14 @@ final class StackChoice {
 
   @Option(
       names = "--on-running",
-      description = "Measure the stack that runs instead of one of the benchmark's own.")
+      description = "Measure the running stack instead of starting a new one.")
   private boolean onRunning;
 
   @Option(
       names = "--state",
-      paramLabel = "FOLDER",
+      paramLabel = "DIRECTORY",
       description =
-          "Keep the stack's data in this folder. growth and compare --fleet go on with the clusters that it has.")
+          "Keep the stack's data in this directory. growth and compare --fleet continue with its clusters.")
   private Path state;
 
   @Option(
@@ -38,9 +38,7 @@ final class StackChoice {
           "Largest heap of each service and of the simulator (default: 256, and beyond 100 clusters half a megabyte for each).")
   private int heap;
 
-  @Option(
-      names = "--rate-limits",
-      description = "Hold calls back to what real clouds allow, instead of lifting that.")
+  @Option(names = "--rate-limits", description = "Apply the rate limits of the real clouds.")
   private boolean rateLimits;
 
   @Option(

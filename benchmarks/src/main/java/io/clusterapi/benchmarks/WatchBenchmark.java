@@ -19,7 +19,7 @@ final class WatchBenchmark extends Benchmark {
       names = "--watchers",
       split = ",",
       defaultValue = "1,100,1000",
-      description = "How many; several numbers with commas (default: ${DEFAULT-VALUE}).")
+      description = "The numbers of watchers, separated by commas (default: ${DEFAULT-VALUE}).")
   private List<Integer> watchers = List.of(1, 100, 1000);
 
   @Option(
