@@ -2,6 +2,7 @@ package io.clusterapi.benchmarks.report;
 
 import static java.util.function.Function.identity;
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.summarizingDouble;
 import static java.util.stream.Collectors.toMap;
 
 import java.io.IOException;
@@ -10,8 +11,10 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -23,7 +26,8 @@ import java.util.regex.Pattern;
  * <p>The template names a figure by its run, {@code {{run / figure}}}, which becomes the cells
  * median, range and wanted. {@code {{median run / figure}}} becomes the median alone, and {@code
  * {{plot run / title}}} a plot's lines. {@code {{environment}}} names every commit and machine of
- * the results, so a page of mixed runs says so.
+ * the results, so a page of mixed runs says so. {@code {{yardstick}}} is the range of the machine's
+ * speed.
  */
 public final class Page {
   private static final String TEMPLATE = "/benchmarks-page.md";
@@ -73,6 +77,9 @@ public final class Page {
           .sorted()
           .collect(joining("; "));
     }
+    if ("yardstick".equals(found.group(2))) {
+      return describeSpeed();
+    }
     if ("plot".equals(kind)) {
       return result
           .flatMap(run -> run.plots().stream().filter(is(found.group(3))).findFirst())
@@ -90,6 +97,17 @@ public final class Page {
             .map(figure -> Figures.text(figure.median(), figure.unit()))
             .orElse("not measured")
         : measured.map(Page::cells).orElse("not measured | | ");
+  }
+
+  private String describeSpeed() {
+    DoubleSummaryStatistics micros =
+        results.values().stream()
+            .map(run -> run.environment().yardstickMicros())
+            .filter(Objects::nonNull)
+            .collect(summarizingDouble(Double::doubleValue));
+    return micros.getCount() == 0
+        ? "not measured"
+        : "%d to %d µs".formatted(Math.round(micros.getMin()), Math.round(micros.getMax()));
   }
 
   private static java.util.function.Predicate<Plot> is(String title) {
