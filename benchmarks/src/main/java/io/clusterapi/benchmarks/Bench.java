@@ -22,7 +22,7 @@ import picocli.CommandLine.Command;
 /** The {@code ./capi bench} command: lists the benchmarks, runs one. */
 @Command(
     name = "./capi bench",
-    description = "Measures the system; without a name lists what can be measured.",
+    description = "Runs a benchmark. Without a name, lists the benchmarks.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "[NAME]")
 public final class Bench implements Runnable {
@@ -31,7 +31,7 @@ public final class Bench implements Runnable {
   // Set when a measurement begins.
   private Environment began;
 
-  private Bench(Path project, PrintStream out) {
+  Bench(Path project, PrintStream out) {
     this.project = project;
     this.out = out;
   }
@@ -41,7 +41,17 @@ public final class Bench implements Runnable {
     System.setProperty("java.util.logging.manager", "org.jboss.logmanager.LogManager");
     Path project = Path.of(System.getProperty("capi.root", "")).toAbsolutePath().normalize();
     Bench bench = new Bench(project, new PrintStream(System.out, true, StandardCharsets.UTF_8));
-    CommandLine command = new CommandLine(bench);
+    System.exit(bench.execute(arguments));
+  }
+
+  /** Runs one command line, and returns its exit code. */
+  int execute(String... arguments) {
+    return createCommandLine().execute(arguments);
+  }
+
+  /** A benchmark keeps the options and the figures of its run, so each run needs new commands. */
+  CommandLine createCommandLine() {
+    CommandLine command = new CommandLine(this);
     for (Benchmark each : all()) {
       command.addSubcommand(each.name(), each);
       command
@@ -53,8 +63,8 @@ public final class Bench implements Runnable {
     }
     command.addSubcommand("copies", new CopiesCommand());
     command.addSubcommand("page", new PageCommand());
-    command.setExecutionExceptionHandler(Bench::failed);
-    System.exit(command.execute(arguments));
+    command.addSubcommand("release", new ReleaseCommand());
+    return command.setExecutionExceptionHandler(Bench::failed);
   }
 
   static List<Benchmark> all() {
@@ -104,13 +114,14 @@ public final class Bench implements Runnable {
             List.of(
                 column("NAME").with(Benchmark::name),
                 column("MEASURES").maxWidth(100).with(Benchmark::measures),
-                column("AS IT IS CALLED")
+                column("DEFAULTS")
                     .maxWidth(60)
                     .with(each -> each.parameters().toString().replaceAll("[{}]", "")))));
     say("");
-    say("One of them with its options: ./capi bench NAME --help");
-    say("A large fleet for growth or compare: ./capi bench copies --help");
-    say("The page of all results anew: ./capi bench page");
+    say("Show the options of a benchmark: ./capi bench NAME --help");
+    say("Prepare a large fleet for growth or compare: ./capi bench copies --help");
+    say("Measure all figures of docs/benchmarks.md: ./capi bench release");
+    say("Write that page from the stored results: ./capi bench page");
   }
 
   private static Column column(String header) {
@@ -136,7 +147,7 @@ public final class Bench implements Runnable {
     List<String> stale = Training.findStale(project);
     if (!stale.isEmpty()) {
       say(
-          "Warning: %s will start slowly, since a build outdated the class-data archives. First: ./capi build"
+          "Warning: %s will start slowly, because the class-data archives are out of date. Run ./capi build first."
               .formatted(String.join(", ", stale)));
     }
   }

@@ -63,7 +63,7 @@ public record Environment(
   }
 
   /** A commit of tests, results or a benchmark makes no other build of the services. */
-  static String commit(Path project) {
+  public static String commit(Path project) {
     String commit = askGit(project, "log", "-1", "--format=%h", "--abbrev=10");
     String changed = askGit(project, "status", "--porcelain", "--untracked-files=no");
     return changed.isEmpty() ? commit : commit + "+";

@@ -52,9 +52,14 @@ public record Result(
     return project.resolve("benchmarks").resolve("results");
   }
 
+  /** The result's file in the folder. */
+  public Path file(Path folder) {
+    return folder.resolve(name + ".json");
+  }
+
   /** Writes the result into the folder, replacing an earlier result of the same name. */
   public Path write(Path folder) {
-    Path file = folder.resolve(name + ".json");
+    Path file = file(folder);
     try {
       Files.createDirectories(folder);
       Files.writeString(file, JSON.writeValueAsString(this) + "\n");
