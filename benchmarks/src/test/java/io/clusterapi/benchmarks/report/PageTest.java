@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,6 +53,21 @@ class PageTest {
     assertThat(Page.text("{{environment}}", results))
         .isEqualTo(
             "commit 0123456789 on 2 cores, Java 17, an unknown system; commit abc on 2 cores, Java 17, an unknown system");
+  }
+
+  @Test
+  void thePageStatesTheSpeedOfTheMachine() {
+    assertThat(Page.text("{{yardstick}}", List.of(result("one", 1)))).isEqualTo("100 to 100 µs");
+  }
+
+  @Test
+  void allResultsOfTheProjectAreOfOneCommit() {
+    assertThat(Result.readAll(Result.folder(PROJECT)))
+        .as("benchmarks/results; revert single runs, or run: ./capi bench release")
+        .map(result -> result.environment().commit())
+        .doesNotContain("")
+        .noneMatch(commit -> commit.endsWith("+"))
+        .satisfies(commits -> assertThat(Set.copyOf(commits)).hasSize(1));
   }
 
   @Test
