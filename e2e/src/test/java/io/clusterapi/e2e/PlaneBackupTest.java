@@ -157,7 +157,8 @@ class PlaneBackupTest {
         .containsOnlyOnce("would delete Machine")
         .doesNotContain("made: ", "gone: ");
     assertThat(held.get(name(DELETED))).contains("gone: ").doesNotContain("made: ");
-    assertThat(pauseReason(SCALED)).isEqualTo("HeldAfterRestore");
+    assertThat(reason(SCALED, "Paused")).isEqualTo("HeldAfterRestore");
+    assertThat(reason(DELETED, "Reconciling")).as("its machines are gone").isEqualTo("Paused");
   }
 
   /** This needs the keys of the clusters, and shows that all services have planned them. */
@@ -179,7 +180,8 @@ class PlaneBackupTest {
     clusterctl(0, release + name(SCALED));
     cluster(SCALED).awaitReady(1, 2);
     cluster(ROLLED).awaitReady(1, 1);
-    cluster(SCALED).await("it planned", () -> pauseReason(SCALED).equals("NotPaused"));
+    cluster(SCALED).await("it planned", () -> reason(SCALED, "Paused").equals("NotPaused"));
+    cluster(SCALED).await("it is done", () -> reason(SCALED, "Reconciling").equals("AsDeclared"));
     cluster(DELETED).delete();
     clusterctl(0, release + name(DELETED));
     cluster(DELETED).awaitGone();
@@ -253,8 +255,8 @@ class PlaneBackupTest {
     return machine.at("/metadata/uid").asText() + " " + machine.at("/spec/providerID").asText();
   }
 
-  private String pauseReason(int number) {
-    return Conditions.reason(Conditions.read(cluster(number).cluster().orElseThrow()), "Paused");
+  private String reason(int number, String condition) {
+    return Conditions.reason(Conditions.read(cluster(number).cluster().orElseThrow()), condition);
   }
 
   private String clusterctl(int exitCode, String line) {

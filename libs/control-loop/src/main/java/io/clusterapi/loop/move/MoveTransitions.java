@@ -16,6 +16,7 @@ import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.conditions.Reconciling;
 import io.clusterapi.model.move.Move;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MoveItem;
@@ -179,7 +180,7 @@ final class MoveTransitions {
   }
 
   /**
-   * Tells a Cluster's users that it is held. Its planner resets the condition after the release.
+   * Tells a Cluster's users that it is held. Its planner resets the conditions after the release.
    */
   static Optional<Transition> showingHold(StoredResource cluster, Instant now) {
     Note because =
@@ -188,11 +189,20 @@ final class MoveTransitions {
             "The management plane was restored, and this cluster may differ from the backup. For"
                 + " details, an administrator can run clusterctl restore --status");
     ObjectNode next = cluster.object().deepCopy();
+    long generation = next.at("/metadata/generation").asLong();
     var conditions =
         Conditions.set(
             Conditions.read(next),
             Conditions.of("Paused", true, because.reason().name(), because.message()),
-            next.at("/metadata/generation").asLong(),
+            generation,
+            now);
+    conditions =
+        Reconciling.set(
+            conditions,
+            Reconciling.ofPausedCluster(conditions),
+            Optional.empty(),
+            Conditions.has(conditions, Reconciling.TYPE),
+            generation,
             now);
     next.withObject("/status").set("conditions", Mapper.json().valueToTree(conditions));
     return next.equals(cluster.object())

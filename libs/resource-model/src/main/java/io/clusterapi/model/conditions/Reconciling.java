@@ -54,6 +54,11 @@ public final class Reconciling {
     return sum(conditions, goals);
   }
 
+  /** For a Cluster that is paused or held. Nobody observes it, so it is never "AsDeclared". */
+  public static Condition ofPausedCluster(List<Condition> conditions) {
+    return Conditions.of(TYPE, !Conditions.isTrue(conditions, "Available"), "Paused", "");
+  }
+
   private static Condition sum(List<Condition> conditions, List<String> goals) {
     if (Conditions.has(conditions, Fault.TYPE)) {
       return busy(Conditions.message(conditions, Fault.TYPE));

@@ -1,6 +1,5 @@
 package io.clusterapi.cluster.planning.cluster;
 
-import io.clusterapi.cluster.planning.state.ClusterReason;
 import io.clusterapi.cluster.planning.state.ClusterSummary;
 import io.clusterapi.cluster.planning.topology.TopologyOutcome;
 import io.clusterapi.cluster.planning.topology.TopologyStep;
@@ -32,7 +31,7 @@ final class ProgressConditions {
         ofPlane.or(() -> summary.workers().flatMap(workers -> findStall(workers.getConditions())));
     Optional<Condition> stall = Optional.empty();
     if (Conditions.isTrue(conditions, "Paused")) {
-      sum = Conditions.of(Reconciling.TYPE, !available, ClusterReason.Paused.name(), "");
+      sum = Reconciling.ofPausedCluster(conditions);
     } else if (cluster.getSpec().topology == null) {
       if (ofParts.isPresent() && available) {
         // The part fails the release itself. A copy here would outlast its correction by a moment.
