@@ -68,6 +68,7 @@ class RealGuardsTest {
     ObjectNode template =
         cluster.api().get(INFRASTRUCTURE, "DevMachineTemplate", NAMESPACE, PLANE).orElseThrow();
     Config config = Config.fromKubeconfig(Files.readString(cluster.adminKubeconfig()));
+    config.setClientKeyAlgo("EC");
     try (KubernetesClient client = new KubernetesClientBuilder().withConfig(config).build()) {
       // Only a forced deletion takes a template from its users.
       client
