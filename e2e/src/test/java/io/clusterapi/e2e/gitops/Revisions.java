@@ -46,7 +46,11 @@ final class Revisions implements AutoCloseable {
 
   Revisions(Stack stack, TestCluster cluster) throws IOException, InterruptedException {
     this.cluster = cluster;
-    CountDownLatch listed = new CountDownLatch(HealthTable.kinds().size());
+    List<Kind> served =
+        HealthTable.kinds().stream()
+            .filter(kind -> stack.api().type(kind.apiVersion(), kind.kind()).isPresent())
+            .toList();
+    CountDownLatch listed = new CountDownLatch(served.size());
     Runnable onList =
         () -> {
           if (listed.getCount() == 0) {
@@ -54,7 +58,7 @@ final class Revisions implements AutoCloseable {
           }
           listed.countDown();
         };
-    for (Kind kind : HealthTable.kinds()) {
+    for (Kind kind : served) {
       watches.add(
           stack
               .api()
