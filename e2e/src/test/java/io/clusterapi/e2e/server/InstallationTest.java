@@ -216,6 +216,7 @@ class InstallationTest {
   void aPowerCutLosesNoAcknowledgedWrite() throws Exception {
     root.run("echo capi.local.heap=unfinished >> /etc/capi/capi.properties");
     try (ConfigMapWriter writer = new ConfigMapWriter(kubeconfig(), "reboot")) {
+      protectSimulatedCloud();
       // The gateway cannot take the submission before the power cut, so only Kafka has it.
       root.run("systemctl kill --signal=STOP capi-gateway");
       try {
@@ -304,6 +305,15 @@ class InstallationTest {
     SITE.client().write("capi.kubeconfig", admin.read("capi.kubeconfig"));
   }
 
+  /**
+   * A real cloud loses nothing when the server loses power. The simulator does not flush its files,
+   * so it would forget its newest instance. The files of the other processes are not flushed here.
+   */
+  private static void protectSimulatedCloud() {
+    root.run("systemctl kill --signal=STOP capi-simulator");
+    root.run("find /var/lib/capi/data/simulator -type d,f -exec sync {} +");
+  }
+
   /** A new worker needs every process. */
   private static void assertRecovered(ConfigMapWriter writer) throws Exception {
     writer.awaitWrites();
@@ -315,7 +325,8 @@ class InstallationTest {
         .run(
             KUBECTL
                 + "wait machinedeployment demo-md-0 --for=jsonpath={.status.readyReplicas}=%d --timeout=%ds"
-                    .formatted(workers, Settings.patience().toSeconds()));
+                    .formatted(workers, Settings.patience().toSeconds())
+                + " || { %sdescribe machines; false; }".formatted(KUBECTL));
   }
 
   private static List<String> environment(String component) {
