@@ -21,14 +21,15 @@ import java.util.stream.Stream;
 final class Server {
   static final String USER = "capi";
 
-  /** The services' SQL reads the clock only through this function. */
+  private static final List<String> CLOCK_FUNCTIONS =
+      List.of("clock_timestamp", "now", "statement_timestamp", "transaction_timestamp");
+
+  /** Replaces one clock function. Keywords such as {@code current_timestamp} cannot be replaced. */
   private static final String VIRTUAL_CLOCK =
       """
-      create sequence public.virtual_millis;
-      alter function pg_catalog.clock_timestamp() rename to real_clock_timestamp;
-      create function pg_catalog.clock_timestamp() returns timestamptz language sql
-        return to_timestamp(pg_sequence_last_value('public.virtual_millis') / 1000.0);
-      select setval('public.virtual_millis', 1)
+      alter function pg_catalog.NAME() rename to real_NAME;
+      create function pg_catalog.NAME() returns timestamptz language sql
+        return to_timestamp(pg_sequence_last_value('public.virtual_millis') / 1000.0)
       """;
 
   private static Server instance;
@@ -86,7 +87,12 @@ final class Server {
 
   private String createTemplate(List<String> schemas) throws SQLException {
     String template = copy("template0");
-    execute(template, VIRTUAL_CLOCK);
+    execute(
+        template,
+        "create sequence public.virtual_millis; select setval('public.virtual_millis', 1)");
+    for (String function : CLOCK_FUNCTIONS) {
+      execute(template, VIRTUAL_CLOCK.replace("NAME", function));
+    }
     String url = "postgresql://127.0.0.1:%d/%s".formatted(port(), template);
     schemas.forEach(schema -> new Migration(url, USER, USER, schema).apply());
     return template;
