@@ -1,8 +1,8 @@
-# A ClusterClass for AWS, and a cluster made from it: one control-plane machine and one worker.
+# A ClusterClass for AWS, and a cluster created from it: one control plane machine and one worker.
 #
 #   kubectl apply -f examples/aws-topology.yaml
 #
-# Another cluster of the class takes the first document only, with another name.
+# To create another cluster from this class, copy only the first document and change its name.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
@@ -64,7 +64,7 @@ spec:
           unhealthyNodeConditions:
           - {type: Ready, status: Unknown, timeoutSeconds: 300}
           - {type: Ready, status: "False", timeoutSeconds: 300}
-  # Upgrades over several minor versions go through these.
+  # An upgrade across several minor versions passes through these versions.
   kubernetesVersions: [v1.33.9, v1.34.6, v1.35.3]
   variables:
   - name: region
@@ -139,7 +139,7 @@ spec:
   template:
     spec:
       kubeadmConfigSpec:
-        # Machines tell Kubernetes their id in the cloud, so no cloud controller manager is needed.
+        # Each kubelet sets its own provider ID, so no cloud controller manager is needed.
         initConfiguration:
           nodeRegistration: &node
             name: "{{ ds.meta_data.local_hostname }}"

@@ -1,7 +1,7 @@
-# Azure's cloud controllers for a new cluster whose kubelets run with --cloud-provider=external, as those of upstream's template do:
+# Azure's cloud controller manager and cloud-node-manager, for a new cluster whose kubelets run with --cloud-provider=external, as in upstream's template:
 #   kubectl --kubeconfig demo.kubeconfig apply -f azure-cloud-provider.yaml
-# Put the name of your Cluster into --cluster-name below: load balancers of Services are called so, and clusters in one resource group would share them.
-# They read /etc/kubernetes/azure.json, which the template's machines have. Without them no Node gets its provider ID.
+# Set --cluster-name below to the name of your Cluster. The load balancers of Services get this name, so clusters in one resource group would otherwise share them.
+# The controllers read /etc/kubernetes/azure.json, which the template's machines have. Without the controllers, no Node gets its provider ID.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -63,7 +63,7 @@ subjects:
   name: cloud-controller-manager
   namespace: kube-system
 ---
-# It looks up the authentication settings of the API server when it starts.
+# The cloud controller manager reads the API server's authentication settings at startup.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
@@ -103,7 +103,7 @@ subjects:
   name: cloud-node-manager
   namespace: kube-system
 ---
-# Load balancers of Services, and the Nodes of machines that are gone. Nodes are initialized by the node manager.
+# Manages the load balancers of Services, and removes the Nodes of deleted VMs. cloud-node-manager initializes the Nodes.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -166,7 +166,7 @@ spec:
         hostPath:
           path: /etc/ssl
 ---
-# Gives the Node it runs on its provider ID, addresses, size and zone.
+# Sets the provider ID, addresses, VM size and zone of the Node on which it runs.
 apiVersion: apps/v1
 kind: DaemonSet
 metadata:
@@ -210,7 +210,7 @@ spec:
             cpu: 50m
             memory: 50Mi
 ---
-# The same on Windows Nodes. It takes the API server's address from kube-proxy's kubeconfig, since Services do not work there yet.
+# The same for Windows Nodes. It reads the API server's address from kube-proxy's kubeconfig, because Services do not work on the Node yet.
 apiVersion: apps/v1
 kind: DaemonSet
 metadata:

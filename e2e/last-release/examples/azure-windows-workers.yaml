@@ -1,5 +1,6 @@
-# Windows workers for the Azure cluster demo: a MachineDeployment and a MachinePool. Either is enough.
-# They need Azure's cloud-node-manager, a network plug-in and kube-proxy for Windows: see docs/guide/azure.md.
+# Windows workers for the Azure cluster named demo: a MachineDeployment and a MachinePool. You need only one of them.
+# They need Azure's cloud-node-manager, a CNI plugin and kube-proxy for Windows: see docs/guide/azure.md.
+# The version and the pool's location must match the cluster's. The values here match azure.env.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: MachineDeployment
 metadata: {name: demo-md-win}
@@ -13,7 +14,7 @@ spec:
       labels: {system: windows}
     spec:
       clusterName: demo
-      version: v1.35.3
+      version: v1.35.7
       bootstrap:
         configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfigTemplate, name: demo-md-win}
       infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AzureMachineTemplate, name: demo-md-win}
@@ -26,7 +27,7 @@ spec:
     metadata:
       annotations: {windowsServerVersion: windows-2022}
     spec:
-      vmSize: Standard_D4s_v3
+      vmSize: Standard_D4s_v5
       osDisk: {osType: Windows, diskSizeGB: 128}
 ---
 apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
@@ -39,7 +40,17 @@ spec:
       - path: C:/k/azure.json
         contentFrom:
           secret: {name: demo-md-win-azure-json, key: worker-node-azure.json}
+      # cloud-node-manager skips a Node without the cloud's taint, and some images ignore kubeadm's kubelet flags.
+      - path: C:/k/patches/kubeletconfiguration+merge.yaml
+        content: |
+          registerWithTaints:
+          - {key: node.cloudprovider.kubernetes.io/uninitialized, value: "true", effect: NoSchedule}
+          - {key: node.cluster.x-k8s.io/uninitialized, effect: NoSchedule}
+      # On those images, this script restarts the kubelet with the flags.
+      postKubeadmCommands:
+      - powershell -Command "if (Test-Path C:/k/RestartKubelet.ps1) { C:/k/RestartKubelet.ps1 }"
       joinConfiguration:
+        patches: {directory: C:/k/patches}
         nodeRegistration:
           name: "{{ ds.meta_data.local_hostname }}"
           criSocket: npipe:////./pipe/containerd-containerd
@@ -57,7 +68,7 @@ spec:
       labels: {system: windows}
     spec:
       clusterName: demo
-      version: v1.35.3
+      version: v1.35.7
       bootstrap:
         configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfig, name: demo-mp-win}
       infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AzureMachinePool, name: demo-mp-win}
@@ -66,9 +77,9 @@ apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
 kind: AzureMachinePool
 metadata: {name: demo-mp-win}
 spec:
-  location: westeurope
+  location: eastus2
   template:
-    vmSize: Standard_D4s_v3
+    vmSize: Standard_D4s_v5
     osDisk: {osType: Windows, diskSizeGB: 128}
 ---
 apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
@@ -79,7 +90,17 @@ spec:
   - path: C:/k/azure.json
     contentFrom:
       secret: {name: demo-mp-win-azure-json, key: worker-node-azure.json}
+  # cloud-node-manager skips a Node without the cloud's taint, and some images ignore kubeadm's kubelet flags.
+  - path: C:/k/patches/kubeletconfiguration+merge.yaml
+    content: |
+      registerWithTaints:
+      - {key: node.cloudprovider.kubernetes.io/uninitialized, value: "true", effect: NoSchedule}
+      - {key: node.cluster.x-k8s.io/uninitialized, effect: NoSchedule}
+  # On those images, this script restarts the kubelet with the flags.
+  postKubeadmCommands:
+  - powershell -Command "if (Test-Path C:/k/RestartKubelet.ps1) { C:/k/RestartKubelet.ps1 }"
   joinConfiguration:
+    patches: {directory: C:/k/patches}
     nodeRegistration:
       name: "{{ ds.meta_data.local_hostname }}"
       criSocket: npipe:////./pipe/containerd-containerd

@@ -44,7 +44,7 @@ spec:
         kind: AWSMachineTemplate
         name: ${CLUSTER_NAME:=small}-control-plane
   kubeadmConfigSpec:
-    # Machines tell Kubernetes their id in the cloud, so no cloud controller manager is needed.
+    # Each kubelet sets its own provider ID, so no cloud controller manager is needed.
     initConfiguration:
       nodeRegistration: &node
         name: "{{ ds.meta_data.local_hostname }}"

@@ -1,4 +1,4 @@
-# Clusters with the label ring=canary change first. All others wait for them, and for an approval.
+# Clusters with the label ring=canary are updated first. All other clusters wait for them, and for an approval.
 apiVersion: operations.clusterapi.io/v1alpha1
 kind: RolloutPolicy
 metadata:

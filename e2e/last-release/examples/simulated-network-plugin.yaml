@@ -1,4 +1,4 @@
-# Makes the simulator's strict Nodes Ready. It gives a real cluster no network.
+# A stub CNI plugin that makes the simulator's strict Nodes Ready. It provides no networking in a real cluster.
 apiVersion: apps/v1
 kind: DaemonSet
 metadata: {name: simulated-network, namespace: kube-system}

@@ -68,7 +68,7 @@ metadata:
   namespace: aws-complete
 spec:
   replicas: 1
-  version: v1.35.3
+  version: v1.35.7
   machineTemplate:
     spec:
       infrastructureRef:
@@ -82,12 +82,16 @@ spec:
         - name: cloud-provider
           value: external
     initConfiguration:
+      timeouts:
+        kubernetesAPICallSeconds: 300
       nodeRegistration:
         name: '{{ ds.meta_data.local_hostname }}'
         kubeletExtraArgs:
         - name: cloud-provider
           value: external
     joinConfiguration:
+      timeouts:
+        kubernetesAPICallSeconds: 300
       nodeRegistration:
         name: '{{ ds.meta_data.local_hostname }}'
         kubeletExtraArgs:
@@ -132,7 +136,7 @@ spec:
         cluster.x-k8s.io/deployment-name: aws-complete-md-0
     spec:
       clusterName: aws-complete
-      version: v1.35.3
+      version: v1.35.7
       bootstrap:
         configRef:
           apiGroup: bootstrap.cluster.x-k8s.io
@@ -169,11 +173,36 @@ spec:
   template:
     spec:
       joinConfiguration:
+        timeouts:
+          kubernetesAPICallSeconds: 300
         nodeRegistration:
           name: '{{ ds.meta_data.local_hostname }}'
           kubeletExtraArgs:
           - name: cloud-provider
             value: external
+---
+apiVersion: cluster.x-k8s.io/v1beta2
+kind: MachineHealthCheck
+metadata:
+  name: aws-complete-md-0
+  namespace: aws-complete
+spec:
+  clusterName: aws-complete
+  selector:
+    matchLabels:
+      cluster.x-k8s.io/deployment-name: aws-complete-md-0
+  checks:
+    nodeStartupTimeoutSeconds: 1200
+    unhealthyNodeConditions:
+    - type: Ready
+      status: Unknown
+      timeoutSeconds: 600
+    - type: Ready
+      status: 'False'
+      timeoutSeconds: 1200
+  remediation:
+    triggerIf:
+      unhealthyLessThanOrEqualTo: 2
 ---
 apiVersion: addons.cluster.x-k8s.io/v1alpha1
 kind: HelmChartProxy
@@ -194,9 +223,10 @@ spec:
   options:
     wait: true
   valuesTemplate: |
-    {{- $minor := (semver .ControlPlane.spec.version).Minor | toString }}
+    {{- $minor := (semver .ControlPlane.spec.version).Minor }}
+    {{- $tag := get (dict "25" "v1.25.15" "26" "v1.26.14" "27" "v1.27.10" "28" "v1.28.11" "29" "v1.29.10" "30" "v1.30.10" "31" "v1.31.9" "32" "v1.32.8" "33" "v1.33.4" "34" "v1.34.3" "35" "v1.35.2" "36" "v1.36.1") ($minor | max 25 | min 36 | toString) }}
     image:
-      tag: v1.{{ $minor }}.0
+      tag: {{ $tag }}
     args:
     - --v=2
     - --cloud-provider=aws

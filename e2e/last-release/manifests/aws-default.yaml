@@ -43,7 +43,7 @@ metadata:
   namespace: aws-default
 spec:
   replicas: 1
-  version: v1.35.3
+  version: v1.35.7
   machineTemplate:
     spec:
       infrastructureRef:
@@ -52,12 +52,16 @@ spec:
         name: aws-default-control-plane
   kubeadmConfigSpec:
     initConfiguration:
+      timeouts:
+        kubernetesAPICallSeconds: 300
       nodeRegistration:
         name: '{{ ds.meta_data.local_hostname }}'
         kubeletExtraArgs:
         - name: provider-id
           value: aws:///{{ v1.availability_zone }}/{{ v1.instance_id }}
     joinConfiguration:
+      timeouts:
+        kubernetesAPICallSeconds: 300
       nodeRegistration:
         name: '{{ ds.meta_data.local_hostname }}'
         kubeletExtraArgs:
@@ -95,7 +99,7 @@ spec:
         cluster.x-k8s.io/deployment-name: aws-default-md-0
     spec:
       clusterName: aws-default
-      version: v1.35.3
+      version: v1.35.7
       bootstrap:
         configRef:
           apiGroup: bootstrap.cluster.x-k8s.io
@@ -127,6 +131,8 @@ spec:
   template:
     spec:
       joinConfiguration:
+        timeouts:
+          kubernetesAPICallSeconds: 300
         nodeRegistration:
           name: '{{ ds.meta_data.local_hostname }}'
           kubeletExtraArgs:

@@ -43,7 +43,7 @@ metadata:
   namespace: aws-machinepool
 spec:
   replicas: 1
-  version: v1.35.3
+  version: v1.35.7
   machineTemplate:
     spec:
       infrastructureRef:
@@ -52,12 +52,16 @@ spec:
         name: aws-machinepool-control-plane
   kubeadmConfigSpec:
     initConfiguration:
+      timeouts:
+        kubernetesAPICallSeconds: 300
       nodeRegistration:
         name: '{{ ds.meta_data.local_hostname }}'
         kubeletExtraArgs:
         - name: provider-id
           value: aws:///{{ v1.availability_zone }}/{{ v1.instance_id }}
     joinConfiguration:
+      timeouts:
+        kubernetesAPICallSeconds: 300
       nodeRegistration:
         name: '{{ ds.meta_data.local_hostname }}'
         kubeletExtraArgs:
@@ -87,7 +91,7 @@ spec:
   template:
     spec:
       clusterName: aws-machinepool
-      version: v1.35.3
+      version: v1.35.7
       bootstrap:
         configRef:
           apiGroup: bootstrap.cluster.x-k8s.io
@@ -118,6 +122,8 @@ metadata:
   namespace: aws-machinepool
 spec:
   joinConfiguration:
+    timeouts:
+      kubernetesAPICallSeconds: 300
     nodeRegistration:
       name: '{{ ds.meta_data.local_hostname }}'
       kubeletExtraArgs:

@@ -15,7 +15,7 @@ spec:
   topology:
     classRef:
       name: aws-kubeadm
-    version: v1.35.3
+    version: v1.35.7
     controlPlane:
       replicas: 1
       variables:
@@ -183,12 +183,16 @@ spec:
     spec:
       kubeadmConfigSpec:
         initConfiguration:
+          timeouts:
+            kubernetesAPICallSeconds: 300
           nodeRegistration:
             name: '{{ ds.meta_data.local_hostname }}'
             kubeletExtraArgs:
             - name: provider-id
               value: aws:///{{ v1.availability_zone }}/{{ v1.instance_id }}
         joinConfiguration:
+          timeouts:
+            kubernetesAPICallSeconds: 300
           nodeRegistration:
             name: '{{ ds.meta_data.local_hostname }}'
             kubeletExtraArgs:
@@ -204,6 +208,8 @@ spec:
   template:
     spec:
       joinConfiguration:
+        timeouts:
+          kubernetesAPICallSeconds: 300
         nodeRegistration:
           name: '{{ ds.meta_data.local_hostname }}'
           kubeletExtraArgs:

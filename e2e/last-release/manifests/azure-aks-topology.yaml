@@ -12,7 +12,7 @@ spec:
   topology:
     classRef:
       name: azure-aks
-    version: v1.35.3
+    version: v1.35.7
     workers:
       machinePools:
       - class: system
@@ -23,11 +23,11 @@ spec:
         replicas: 1
     variables:
     - name: location
-      value: westeurope
+      value: eastus2
     - name: resourceGroup
       value: azure-aks-topology
     - name: vmSize
-      value: Standard_D2s_v3
+      value: Standard_D2s_v5
 ---
 apiVersion: v1
 kind: Secret

@@ -44,7 +44,7 @@ spec:
         serviceoperator.azure.com/credential-from: azure-aks-azure
     spec:
       azureName: azure-aks
-      location: westeurope
+      location: eastus2
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
 kind: AzureASOManagedControlPlane
@@ -52,7 +52,7 @@ metadata:
   name: azure-aks
   namespace: azure-aks
 spec:
-  version: v1.35.3
+  version: v1.35.7
   resources:
   - apiVersion: containerservice.azure.com/v1api20240901
     kind: ManagedCluster
@@ -63,7 +63,7 @@ spec:
     spec:
       owner:
         name: azure-aks
-      location: westeurope
+      location: eastus2
       dnsPrefix: azure-aks
       identity:
         type: SystemAssigned
@@ -85,7 +85,7 @@ spec:
   template:
     spec:
       clusterName: azure-aks
-      version: v1.35.3
+      version: v1.35.7
       bootstrap:
         dataSecretName: ''
       infrastructureRef:
@@ -112,7 +112,7 @@ spec:
       azureName: system
       mode: System
       type: VirtualMachineScaleSets
-      vmSize: Standard_D2s_v3
+      vmSize: Standard_D2s_v5
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: MachinePool
@@ -125,7 +125,7 @@ spec:
   template:
     spec:
       clusterName: azure-aks
-      version: v1.35.3
+      version: v1.35.7
       bootstrap:
         dataSecretName: ''
       infrastructureRef:
@@ -152,4 +152,4 @@ spec:
       azureName: user
       mode: User
       type: VirtualMachineScaleSets
-      vmSize: Standard_D2s_v3
+      vmSize: Standard_D2s_v5

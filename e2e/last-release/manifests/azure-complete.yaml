@@ -38,7 +38,7 @@ metadata:
   name: azure-complete
   namespace: azure-complete
 spec:
-  location: westeurope
+  location: eastus2
   subscriptionID: "00000000-0000-0000-0000-000000000001"
   resourceGroup: azure-complete
   identityRef:
@@ -68,7 +68,7 @@ metadata:
   namespace: azure-complete
 spec:
   replicas: 1
-  version: v1.35.3
+  version: v1.35.7
   machineTemplate:
     spec:
       infrastructureRef:
@@ -76,11 +76,6 @@ spec:
         kind: AzureMachineTemplate
         name: azure-complete-control-plane
   kubeadmConfigSpec:
-    clusterConfiguration:
-      controllerManager:
-        extraArgs:
-        - name: cloud-provider
-          value: external
     files:
     - path: /etc/kubernetes/azure.json
       owner: root:root
@@ -89,13 +84,22 @@ spec:
         secret:
           name: azure-complete-control-plane-azure-json
           key: control-plane-azure.json
+    clusterConfiguration:
+      controllerManager:
+        extraArgs:
+        - name: cloud-provider
+          value: external
     initConfiguration:
+      timeouts:
+        kubernetesAPICallSeconds: 300
       nodeRegistration:
         name: '{{ ds.meta_data.local_hostname }}'
         kubeletExtraArgs:
         - name: cloud-provider
           value: external
     joinConfiguration:
+      timeouts:
+        kubernetesAPICallSeconds: 300
       nodeRegistration:
         name: '{{ ds.meta_data.local_hostname }}'
         kubeletExtraArgs:
@@ -110,7 +114,7 @@ metadata:
 spec:
   template:
     spec:
-      vmSize: Standard_D2s_v3
+      vmSize: Standard_D2s_v5
       sshPublicKey: ''
       identity: UserAssigned
       userAssignedIdentities:
@@ -140,7 +144,7 @@ spec:
         cluster.x-k8s.io/deployment-name: azure-complete-md-0
     spec:
       clusterName: azure-complete
-      version: v1.35.3
+      version: v1.35.7
       bootstrap:
         configRef:
           apiGroup: bootstrap.cluster.x-k8s.io
@@ -159,7 +163,7 @@ metadata:
 spec:
   template:
     spec:
-      vmSize: Standard_D2s_v3
+      vmSize: Standard_D2s_v5
       sshPublicKey: ''
       osDisk:
         osType: Linux
@@ -174,11 +178,36 @@ spec:
   template:
     spec:
       joinConfiguration:
+        timeouts:
+          kubernetesAPICallSeconds: 300
         nodeRegistration:
           name: '{{ ds.meta_data.local_hostname }}'
           kubeletExtraArgs:
           - name: cloud-provider
             value: external
+---
+apiVersion: cluster.x-k8s.io/v1beta2
+kind: MachineHealthCheck
+metadata:
+  name: azure-complete-md-0
+  namespace: azure-complete
+spec:
+  clusterName: azure-complete
+  selector:
+    matchLabels:
+      cluster.x-k8s.io/deployment-name: azure-complete-md-0
+  checks:
+    nodeStartupTimeoutSeconds: 1200
+    unhealthyNodeConditions:
+    - type: Ready
+      status: Unknown
+      timeoutSeconds: 600
+    - type: Ready
+      status: 'False'
+      timeoutSeconds: 1200
+  remediation:
+    triggerIf:
+      unhealthyLessThanOrEqualTo: 2
 ---
 apiVersion: addons.cluster.x-k8s.io/v1alpha1
 kind: HelmChartProxy
@@ -199,14 +228,14 @@ spec:
   options:
     wait: true
   valuesTemplate: |
-    {{- $minor := (semver .ControlPlane.spec.version).Minor | toString }}
-    {{- $patch := get (dict "32" 17 "33" 12 "34" 9 "35" 4 "36" 0) $minor | default 0 }}
+    {{- $minor := (semver .ControlPlane.spec.version).Minor }}
+    {{- $tag := get (dict "25" "v1.25.24" "26" "v1.26.22" "27" "v1.27.21" "28" "v1.28.14" "29" "v1.29.15" "30" "v1.30.15" "31" "v1.31.12" "32" "v1.32.17" "33" "v1.33.12" "34" "v1.34.9" "35" "v1.35.4" "36" "v1.36.0") ($minor | max 25 | min 36 | toString) }}
     infra:
       clusterName: "{{ .Cluster.metadata.name }}"
     cloudNodeManager:
-      imageTag: v1.{{ $minor }}.{{ $patch }}
+      imageTag: {{ $tag }}
     cloudControllerManager:
-      imageTag: v1.{{ $minor }}.{{ $patch }}
+      imageTag: {{ $tag }}
       clusterCIDR: "{{ join "," .Cluster.spec.clusterNetwork.pods.cidrBlocks }}"
       allocateNodeCidrs: "false"
       configureCloudRoutes: "false"
@@ -238,7 +267,15 @@ spec:
   valuesTemplate: |
     # Only the control plane has azure.json and an identity.
     controller: {runOnControlPlane: true, replicas: 1}
-    linux: {getNodeInfoFromLabels: true}
+    linux:
+      getNodeInfoFromLabels: true
+      # The driver registers the zone once, so it must wait until cloud-node-manager has set the label.
+      nodeAffinity:
+        requiredDuringSchedulingIgnoredDuringExecution:
+          nodeSelectorTerms:
+          - matchExpressions:
+            - {key: topology.kubernetes.io/zone, operator: Exists}
+            - {key: type, operator: NotIn, values: [virtual-kubelet]}
     windows: {enabled: false}
 ---
 apiVersion: v1

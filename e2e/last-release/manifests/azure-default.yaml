@@ -27,7 +27,7 @@ metadata:
   name: azure-default
   namespace: azure-default
 spec:
-  location: westeurope
+  location: eastus2
   subscriptionID: "00000000-0000-0000-0000-000000000001"
   resourceGroup: azure-default
   identityRef:
@@ -54,7 +54,7 @@ metadata:
   namespace: azure-default
 spec:
   replicas: 1
-  version: v1.35.3
+  version: v1.35.7
   machineTemplate:
     spec:
       infrastructureRef:
@@ -63,12 +63,16 @@ spec:
         name: azure-default-control-plane
   kubeadmConfigSpec:
     initConfiguration:
+      timeouts:
+        kubernetesAPICallSeconds: 300
       nodeRegistration:
         name: '{{ ds.meta_data.local_hostname }}'
         kubeletExtraArgs:
         - name: provider-id
           value: azure:///subscriptions/00000000-0000-0000-0000-000000000001/resourceGroups/azure-default/providers/Microsoft.Compute/virtualMachines/{{ ds.meta_data.local_hostname }}
     joinConfiguration:
+      timeouts:
+        kubernetesAPICallSeconds: 300
       nodeRegistration:
         name: '{{ ds.meta_data.local_hostname }}'
         kubeletExtraArgs:
@@ -83,7 +87,7 @@ metadata:
 spec:
   template:
     spec:
-      vmSize: Standard_D2s_v3
+      vmSize: Standard_D2s_v5
       sshPublicKey: ''
       osDisk:
         osType: Linux
@@ -108,7 +112,7 @@ spec:
         cluster.x-k8s.io/deployment-name: azure-default-md-0
     spec:
       clusterName: azure-default
-      version: v1.35.3
+      version: v1.35.7
       bootstrap:
         configRef:
           apiGroup: bootstrap.cluster.x-k8s.io
@@ -127,7 +131,7 @@ metadata:
 spec:
   template:
     spec:
-      vmSize: Standard_D2s_v3
+      vmSize: Standard_D2s_v5
       sshPublicKey: ''
       osDisk:
         osType: Linux
@@ -142,6 +146,8 @@ spec:
   template:
     spec:
       joinConfiguration:
+        timeouts:
+          kubernetesAPICallSeconds: 300
         nodeRegistration:
           name: '{{ ds.meta_data.local_hostname }}'
           kubeletExtraArgs:

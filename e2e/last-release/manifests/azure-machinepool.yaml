@@ -27,7 +27,7 @@ metadata:
   name: azure-machinepool
   namespace: azure-machinepool
 spec:
-  location: westeurope
+  location: eastus2
   subscriptionID: "00000000-0000-0000-0000-000000000001"
   resourceGroup: azure-machinepool
   identityRef:
@@ -54,7 +54,7 @@ metadata:
   namespace: azure-machinepool
 spec:
   replicas: 1
-  version: v1.35.3
+  version: v1.35.7
   machineTemplate:
     spec:
       infrastructureRef:
@@ -63,12 +63,16 @@ spec:
         name: azure-machinepool-control-plane
   kubeadmConfigSpec:
     initConfiguration:
+      timeouts:
+        kubernetesAPICallSeconds: 300
       nodeRegistration:
         name: '{{ ds.meta_data.local_hostname }}'
         kubeletExtraArgs:
         - name: provider-id
           value: azure:///subscriptions/00000000-0000-0000-0000-000000000001/resourceGroups/azure-machinepool/providers/Microsoft.Compute/virtualMachines/{{ ds.meta_data.local_hostname }}
     joinConfiguration:
+      timeouts:
+        kubernetesAPICallSeconds: 300
       nodeRegistration:
         name: '{{ ds.meta_data.local_hostname }}'
         kubeletExtraArgs:
@@ -83,7 +87,7 @@ metadata:
 spec:
   template:
     spec:
-      vmSize: Standard_D2s_v3
+      vmSize: Standard_D2s_v5
       sshPublicKey: ''
       osDisk:
         osType: Linux
@@ -100,7 +104,7 @@ spec:
   template:
     spec:
       clusterName: azure-machinepool
-      version: v1.35.3
+      version: v1.35.7
       bootstrap:
         configRef:
           apiGroup: bootstrap.cluster.x-k8s.io
@@ -117,9 +121,9 @@ metadata:
   name: azure-machinepool-mp-0
   namespace: azure-machinepool
 spec:
-  location: westeurope
+  location: eastus2
   template:
-    vmSize: Standard_D2s_v3
+    vmSize: Standard_D2s_v5
     sshPublicKey: ''
     osDisk:
       osType: Linux
@@ -132,6 +136,8 @@ metadata:
   namespace: azure-machinepool
 spec:
   joinConfiguration:
+    timeouts:
+      kubernetesAPICallSeconds: 300
     nodeRegistration:
       name: '{{ ds.meta_data.local_hostname }}'
       kubeletExtraArgs:

@@ -27,7 +27,7 @@ metadata:
   name: azure-private
   namespace: azure-private
 spec:
-  location: westeurope
+  location: eastus2
   subscriptionID: "00000000-0000-0000-0000-000000000001"
   resourceGroup: azure-private
   identityRef:
@@ -59,7 +59,7 @@ metadata:
   namespace: azure-private
 spec:
   replicas: 1
-  version: v1.35.3
+  version: v1.35.7
   machineTemplate:
     spec:
       infrastructureRef:
@@ -72,12 +72,16 @@ spec:
     postKubeadmCommands:
     - if test -f /run/kubeadm/kubeadm-join-config.yaml; then echo "127.0.0.1 apiserver.azure-private.capz.io" >> /etc/hosts; fi
     initConfiguration:
+      timeouts:
+        kubernetesAPICallSeconds: 300
       nodeRegistration:
         name: '{{ ds.meta_data.local_hostname }}'
         kubeletExtraArgs:
         - name: provider-id
           value: azure:///subscriptions/00000000-0000-0000-0000-000000000001/resourceGroups/azure-private/providers/Microsoft.Compute/virtualMachines/{{ ds.meta_data.local_hostname }}
     joinConfiguration:
+      timeouts:
+        kubernetesAPICallSeconds: 300
       nodeRegistration:
         name: '{{ ds.meta_data.local_hostname }}'
         kubeletExtraArgs:
@@ -92,7 +96,7 @@ metadata:
 spec:
   template:
     spec:
-      vmSize: Standard_D2s_v3
+      vmSize: Standard_D2s_v5
       sshPublicKey: ''
       osDisk:
         osType: Linux
@@ -117,7 +121,7 @@ spec:
         cluster.x-k8s.io/deployment-name: azure-private-md-0
     spec:
       clusterName: azure-private
-      version: v1.35.3
+      version: v1.35.7
       bootstrap:
         configRef:
           apiGroup: bootstrap.cluster.x-k8s.io
@@ -136,7 +140,7 @@ metadata:
 spec:
   template:
     spec:
-      vmSize: Standard_D2s_v3
+      vmSize: Standard_D2s_v5
       sshPublicKey: ''
       osDisk:
         osType: Linux
@@ -151,6 +155,8 @@ spec:
   template:
     spec:
       joinConfiguration:
+        timeouts:
+          kubernetesAPICallSeconds: 300
         nodeRegistration:
           name: '{{ ds.meta_data.local_hostname }}'
           kubeletExtraArgs:

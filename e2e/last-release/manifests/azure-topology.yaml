@@ -15,13 +15,13 @@ spec:
   topology:
     classRef:
       name: azure-kubeadm
-    version: v1.35.3
+    version: v1.35.7
     controlPlane:
       replicas: 1
       variables:
         overrides:
         - name: vmSize
-          value: Standard_D2s_v3
+          value: Standard_D2s_v5
     workers:
       machineDeployments:
       - class: worker
@@ -29,7 +29,7 @@ spec:
         replicas: 1
     variables:
     - name: location
-      value: westeurope
+      value: eastus2
     - name: subscriptionID
       value: "00000000-0000-0000-0000-000000000001"
     - name: resourceGroup
@@ -37,7 +37,7 @@ spec:
     - name: identity
       value: azure-topology
     - name: vmSize
-      value: Standard_D2s_v3
+      value: Standard_D2s_v5
     - name: sshPublicKey
       value: ''
 ---
@@ -256,9 +256,13 @@ spec:
     spec:
       kubeadmConfigSpec:
         initConfiguration:
+          timeouts:
+            kubernetesAPICallSeconds: 300
           nodeRegistration:
             name: '{{ ds.meta_data.local_hostname }}'
         joinConfiguration:
+          timeouts:
+            kubernetesAPICallSeconds: 300
           nodeRegistration:
             name: '{{ ds.meta_data.local_hostname }}'
 ---
@@ -271,5 +275,7 @@ spec:
   template:
     spec:
       joinConfiguration:
+        timeouts:
+          kubernetesAPICallSeconds: 300
         nodeRegistration:
           name: '{{ ds.meta_data.local_hostname }}'

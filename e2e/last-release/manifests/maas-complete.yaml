@@ -39,7 +39,7 @@ metadata:
   namespace: maas-complete
 spec:
   replicas: 1
-  version: v1.35.3
+  version: v1.35.7
   machineTemplate:
     spec:
       infrastructureRef:
@@ -50,9 +50,13 @@ spec:
     preKubeadmCommands:
     - swapoff -a
     initConfiguration:
+      timeouts:
+        kubernetesAPICallSeconds: 300
       nodeRegistration:
         name: '{{ v1.local_hostname }}'
     joinConfiguration:
+      timeouts:
+        kubernetesAPICallSeconds: 300
       nodeRegistration:
         name: '{{ v1.local_hostname }}'
 ---
@@ -66,7 +70,7 @@ spec:
     spec:
       minCPU: 4
       minMemory: 8192
-      image: custom/ubuntu-2404-kube-v1.35.3
+      image: custom/ubuntu-2404-kube-v1.35.7
       resourcePool: default
       tags:
       - control-plane
@@ -92,7 +96,7 @@ spec:
         cluster.x-k8s.io/deployment-name: maas-complete-md-0
     spec:
       clusterName: maas-complete
-      version: v1.35.3
+      version: v1.35.7
       bootstrap:
         configRef:
           apiGroup: bootstrap.cluster.x-k8s.io
@@ -113,7 +117,7 @@ spec:
     spec:
       minCPU: 4
       minMemory: 8192
-      image: custom/ubuntu-2404-kube-v1.35.3
+      image: custom/ubuntu-2404-kube-v1.35.7
       resourcePool: default
       tags:
       - worker
@@ -129,8 +133,33 @@ spec:
       preKubeadmCommands:
       - swapoff -a
       joinConfiguration:
+        timeouts:
+          kubernetesAPICallSeconds: 300
         nodeRegistration:
           name: '{{ v1.local_hostname }}'
+---
+apiVersion: cluster.x-k8s.io/v1beta2
+kind: MachineHealthCheck
+metadata:
+  name: maas-complete-md-0
+  namespace: maas-complete
+spec:
+  clusterName: maas-complete
+  selector:
+    matchLabels:
+      cluster.x-k8s.io/deployment-name: maas-complete-md-0
+  checks:
+    nodeStartupTimeoutSeconds: 3600
+    unhealthyNodeConditions:
+    - type: Ready
+      status: Unknown
+      timeoutSeconds: 600
+    - type: Ready
+      status: 'False'
+      timeoutSeconds: 1200
+  remediation:
+    triggerIf:
+      unhealthyLessThanOrEqualTo: 2
 ---
 apiVersion: addons.cluster.x-k8s.io/v1alpha1
 kind: HelmChartProxy

@@ -36,7 +36,7 @@ metadata:
   namespace: maas-default
 spec:
   replicas: 1
-  version: v1.35.3
+  version: v1.35.7
   machineTemplate:
     spec:
       infrastructureRef:
@@ -47,9 +47,13 @@ spec:
     preKubeadmCommands:
     - swapoff -a
     initConfiguration:
+      timeouts:
+        kubernetesAPICallSeconds: 300
       nodeRegistration:
         name: '{{ v1.local_hostname }}'
     joinConfiguration:
+      timeouts:
+        kubernetesAPICallSeconds: 300
       nodeRegistration:
         name: '{{ v1.local_hostname }}'
 ---
@@ -63,7 +67,7 @@ spec:
     spec:
       minCPU: 4
       minMemory: 8192
-      image: custom/ubuntu-2404-kube-v1.35.3
+      image: custom/ubuntu-2404-kube-v1.35.7
       resourcePool: default
       tags:
       - control-plane
@@ -87,7 +91,7 @@ spec:
         cluster.x-k8s.io/deployment-name: maas-default-md-0
     spec:
       clusterName: maas-default
-      version: v1.35.3
+      version: v1.35.7
       bootstrap:
         configRef:
           apiGroup: bootstrap.cluster.x-k8s.io
@@ -108,7 +112,7 @@ spec:
     spec:
       minCPU: 4
       minMemory: 8192
-      image: custom/ubuntu-2404-kube-v1.35.3
+      image: custom/ubuntu-2404-kube-v1.35.7
       resourcePool: default
       tags:
       - worker
@@ -124,5 +128,7 @@ spec:
       preKubeadmCommands:
       - swapoff -a
       joinConfiguration:
+        timeouts:
+          kubernetesAPICallSeconds: 300
         nodeRegistration:
           name: '{{ v1.local_hostname }}'

@@ -15,13 +15,13 @@ spec:
   topology:
     classRef:
       name: maas-kubeadm
-    version: v1.35.3
+    version: v1.35.7
     controlPlane:
       replicas: 1
       variables:
         overrides:
         - name: image
-          value: custom/ubuntu-2404-kube-v1.35.3
+          value: custom/ubuntu-2404-kube-v1.35.7
         - name: minCPU
           value: 4
         - name: minMemory
@@ -40,7 +40,7 @@ spec:
     - name: dnsDomain
       value: maas.example.internal
     - name: image
-      value: custom/ubuntu-2404-kube-v1.35.3
+      value: custom/ubuntu-2404-kube-v1.35.7
     - name: minCPU
       value: 4
     - name: minMemory
@@ -223,9 +223,13 @@ spec:
         preKubeadmCommands:
         - swapoff -a
         initConfiguration:
+          timeouts:
+            kubernetesAPICallSeconds: 300
           nodeRegistration:
             name: '{{ v1.local_hostname }}'
         joinConfiguration:
+          timeouts:
+            kubernetesAPICallSeconds: 300
           nodeRegistration:
             name: '{{ v1.local_hostname }}'
 ---
@@ -240,5 +244,7 @@ spec:
       preKubeadmCommands:
       - swapoff -a
       joinConfiguration:
+        timeouts:
+          kubernetesAPICallSeconds: 300
         nodeRegistration:
           name: '{{ v1.local_hostname }}'

@@ -55,7 +55,7 @@ metadata:
   namespace: vsphere-complete
 spec:
   replicas: 1
-  version: v1.35.3
+  version: v1.35.7
   machineTemplate:
     spec:
       infrastructureRef:
@@ -63,11 +63,6 @@ spec:
         kind: VSphereMachineTemplate
         name: vsphere-complete-control-plane
   kubeadmConfigSpec:
-    clusterConfiguration:
-      controllerManager:
-        extraArgs:
-        - name: cloud-provider
-          value: external
     files:
     - path: /etc/kubernetes/manifests/kube-vip.yaml
       owner: root:root
@@ -92,6 +87,9 @@ spec:
             - {name: cp_enable, value: "true"}
             - {name: cp_namespace, value: kube-system}
             - {name: vip_leaderelection, value: "true"}
+            - {name: vip_leaseduration, value: "15"}
+            - {name: vip_renewdeadline, value: "10"}
+            - {name: vip_retryperiod, value: "2"}
             securityContext:
               capabilities: {add: [NET_ADMIN, NET_RAW]}
             volumeMounts:
@@ -100,16 +98,30 @@ spec:
           - name: kubeconfig
             hostPath:
               path: /etc/kubernetes/admin.conf
+    clusterConfiguration:
+      controllerManager:
+        extraArgs:
+        - name: cloud-provider
+          value: external
     preKubeadmCommands:
     - hostnamectl set-hostname "{{ local_hostname }}"
     - 'if [ -f /run/kubeadm/kubeadm.yaml ]; then sed -i ''s#path: /etc/kubernetes/admin.conf#path: /etc/kubernetes/super-admin.conf#'' /etc/kubernetes/manifests/kube-vip.yaml; fi'
     initConfiguration:
+      localAPIEndpoint:
+        bindPort: 6443
+      timeouts:
+        kubernetesAPICallSeconds: 300
       nodeRegistration:
         name: '{{ local_hostname }}'
         kubeletExtraArgs:
         - name: cloud-provider
           value: external
     joinConfiguration:
+      controlPlane:
+        localAPIEndpoint:
+          bindPort: 6443
+      timeouts:
+        kubernetesAPICallSeconds: 300
       nodeRegistration:
         name: '{{ local_hostname }}'
         kubeletExtraArgs:
@@ -124,7 +136,7 @@ metadata:
 spec:
   template:
     spec:
-      template: ubuntu-2404-kube-v1.35.3
+      template: ubuntu-2404-kube-v1.35.7
       datacenter: dc-1
       datastore: datastore-1
       folder: workload-clusters
@@ -158,7 +170,7 @@ spec:
         cluster.x-k8s.io/deployment-name: vsphere-complete-md-0
     spec:
       clusterName: vsphere-complete
-      version: v1.35.3
+      version: v1.35.7
       bootstrap:
         configRef:
           apiGroup: bootstrap.cluster.x-k8s.io
@@ -177,7 +189,7 @@ metadata:
 spec:
   template:
     spec:
-      template: ubuntu-2404-kube-v1.35.3
+      template: ubuntu-2404-kube-v1.35.7
       datacenter: dc-1
       datastore: datastore-1
       folder: workload-clusters
@@ -201,11 +213,36 @@ spec:
       preKubeadmCommands:
       - hostnamectl set-hostname "{{ local_hostname }}"
       joinConfiguration:
+        timeouts:
+          kubernetesAPICallSeconds: 300
         nodeRegistration:
           name: '{{ local_hostname }}'
           kubeletExtraArgs:
           - name: cloud-provider
             value: external
+---
+apiVersion: cluster.x-k8s.io/v1beta2
+kind: MachineHealthCheck
+metadata:
+  name: vsphere-complete-md-0
+  namespace: vsphere-complete
+spec:
+  clusterName: vsphere-complete
+  selector:
+    matchLabels:
+      cluster.x-k8s.io/deployment-name: vsphere-complete-md-0
+  checks:
+    nodeStartupTimeoutSeconds: 1200
+    unhealthyNodeConditions:
+    - type: Ready
+      status: Unknown
+      timeoutSeconds: 600
+    - type: Ready
+      status: 'False'
+      timeoutSeconds: 1200
+  remediation:
+    triggerIf:
+      unhealthyLessThanOrEqualTo: 2
 ---
 apiVersion: v1
 kind: Secret
@@ -249,16 +286,16 @@ spec:
   - secretName: vsphere-complete-addons
     key: cloud.yaml
   valuesTemplate: |
-    {{- $minor := (semver .ControlPlane.spec.version).Minor | toString }}
-    {{- $patch := get (dict "32" 2 "35" 1) $minor | default 0 }}
+    {{- $minor := (semver .ControlPlane.spec.version).Minor }}
+    {{- $tag := get (dict "28" "v1.28.0" "29" "v1.29.0" "30" "v1.30.1" "31" "v1.31.0" "32" "v1.32.2" "33" "v1.33.0" "34" "v1.34.0" "35" "v1.35.1" "36" "v1.36.0") ($minor | max 28 | min 36 | toString) }}
     daemonset:
-      tag: v1.{{ $minor }}.{{ $patch }}
+      tag: {{ $tag }}
       tolerations: [{operator: Exists}]
     config:
       enabled: true
       vcenter: "vcenter.example.internal"
       datacenter: "dc-1"
-      thumbprint: "{{ .InfraCluster.spec.thumbprint | default "" }}"
+      thumbprint: "{{ .InfraCluster.spec.thumbprint | default "" | upper }}"
       # Without thumbprint and file, the chart would accept any certificate.
       caFile: /etc/ssl/certs/ca-certificates.crt
       # The chart's defaults would need tags on each host.
@@ -294,7 +331,7 @@ spec:
           cluster-id: "{{ printf "%s.%s" .Cluster.metadata.name .Cluster.metadata.namespace | trunc 64 }}"
           insecure-flag: false
           {{- with .InfraCluster.spec.thumbprint }}
-          thumbprint: "{{ . }}"
+          thumbprint: "{{ upper . }}"
           {{- end }}
         vcenter:
           "vcenter.example.internal":
@@ -323,6 +360,7 @@ spec:
     ipam: {mode: kubernetes}
     routingMode: tunnel
     tunnelProtocol: vxlan
+    tunnelPort: 8223
     # A second replica would need a second Node.
     operator: {replicas: 1}
     # Nobody would renew Hubble's certificates.

@@ -52,7 +52,7 @@ metadata:
   namespace: vsphere-default
 spec:
   replicas: 1
-  version: v1.35.3
+  version: v1.35.7
   machineTemplate:
     spec:
       infrastructureRef:
@@ -84,6 +84,9 @@ spec:
             - {name: cp_enable, value: "true"}
             - {name: cp_namespace, value: kube-system}
             - {name: vip_leaderelection, value: "true"}
+            - {name: vip_leaseduration, value: "15"}
+            - {name: vip_renewdeadline, value: "10"}
+            - {name: vip_retryperiod, value: "2"}
             securityContext:
               capabilities: {add: [NET_ADMIN, NET_RAW]}
             volumeMounts:
@@ -96,12 +99,21 @@ spec:
     - hostnamectl set-hostname "{{ local_hostname }}"
     - 'if [ -f /run/kubeadm/kubeadm.yaml ]; then sed -i ''s#path: /etc/kubernetes/admin.conf#path: /etc/kubernetes/super-admin.conf#'' /etc/kubernetes/manifests/kube-vip.yaml; fi'
     initConfiguration:
+      localAPIEndpoint:
+        bindPort: 6443
+      timeouts:
+        kubernetesAPICallSeconds: 300
       nodeRegistration:
         name: '{{ local_hostname }}'
         kubeletExtraArgs:
         - name: provider-id
           value: vsphere://{{ ds.meta_data.bios_uuid }}
     joinConfiguration:
+      controlPlane:
+        localAPIEndpoint:
+          bindPort: 6443
+      timeouts:
+        kubernetesAPICallSeconds: 300
       nodeRegistration:
         name: '{{ local_hostname }}'
         kubeletExtraArgs:
@@ -116,7 +128,7 @@ metadata:
 spec:
   template:
     spec:
-      template: ubuntu-2404-kube-v1.35.3
+      template: ubuntu-2404-kube-v1.35.7
       datacenter: dc-1
       datastore: datastore-1
       folder: workload-clusters
@@ -148,7 +160,7 @@ spec:
         cluster.x-k8s.io/deployment-name: vsphere-default-md-0
     spec:
       clusterName: vsphere-default
-      version: v1.35.3
+      version: v1.35.7
       bootstrap:
         configRef:
           apiGroup: bootstrap.cluster.x-k8s.io
@@ -167,7 +179,7 @@ metadata:
 spec:
   template:
     spec:
-      template: ubuntu-2404-kube-v1.35.3
+      template: ubuntu-2404-kube-v1.35.7
       datacenter: dc-1
       datastore: datastore-1
       folder: workload-clusters
@@ -191,6 +203,8 @@ spec:
       preKubeadmCommands:
       - hostnamectl set-hostname "{{ local_hostname }}"
       joinConfiguration:
+        timeouts:
+          kubernetesAPICallSeconds: 300
         nodeRegistration:
           name: '{{ local_hostname }}'
           kubeletExtraArgs:

@@ -15,7 +15,7 @@ spec:
   topology:
     classRef:
       name: vsphere-kubeadm
-    version: v1.35.3
+    version: v1.35.7
     controlPlane:
       replicas: 1
     workers:
@@ -39,7 +39,7 @@ spec:
     - name: kubeVipVersion
       value: v0.9.2
     - name: template
-      value: ubuntu-2404-kube-v1.35.3
+      value: ubuntu-2404-kube-v1.35.7
     - name: datacenter
       value: dc-1
     - name: datastore
@@ -112,6 +112,13 @@ spec:
         description: Address of vCenter.
         type: string
         minLength: 1
+  - name: datacenter
+    required: true
+    schema:
+      openAPIV3Schema:
+        description: Datacenter of the machines.
+        type: string
+        minLength: 1
   - name: thumbprint
     required: true
     schema:
@@ -162,13 +169,6 @@ spec:
         description: Template of the machines. A version in its name, such as v1.35.3, follows upgrades.
         type: string
         minLength: 1
-  - name: datacenter
-    required: true
-    schema:
-      openAPIV3Schema:
-        description: Datacenter of the machines.
-        type: string
-        minLength: 1
   - name: datastore
     required: true
     schema:
@@ -213,6 +213,12 @@ spec:
         type: integer
         minimum: 1
         default: 8192
+  - name: sshPublicKey
+    required: false
+    schema:
+      openAPIV3Schema:
+        description: Public SSH key of the user capv.
+        type: string
   patches:
   - name: cluster
     definitions:
@@ -289,6 +295,56 @@ spec:
           template: |
             - networkName: {{ quote .network }}
               dhcp4: true
+  - name: sshUser
+    enabledIf: '{{ if .sshPublicKey }}true{{ end }}'
+    definitions:
+    - selector:
+        apiVersion: controlplane.cluster.x-k8s.io/v1beta2
+        kind: KubeadmControlPlaneTemplate
+        matchResources:
+          controlPlane: true
+      jsonPatches:
+      - op: add
+        path: /spec/template/spec/kubeadmConfigSpec/users
+        valueFrom:
+          template: |
+            - name: capv
+              sudo: ALL=(ALL) NOPASSWD:ALL
+              sshAuthorizedKeys: [{{ quote .sshPublicKey }}]
+    - selector:
+        apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
+        kind: KubeadmConfigTemplate
+        matchResources:
+          machineDeploymentClass:
+            names:
+            - '*'
+      jsonPatches:
+      - op: add
+        path: /spec/template/spec/users
+        valueFrom:
+          template: |
+            - name: capv
+              sudo: ALL=(ALL) NOPASSWD:ALL
+              sshAuthorizedKeys: [{{ quote .sshPublicKey }}]
+  - name: bindPort
+    definitions:
+    - selector:
+        apiVersion: controlplane.cluster.x-k8s.io/v1beta2
+        kind: KubeadmControlPlaneTemplate
+        matchResources:
+          controlPlane: true
+      jsonPatches:
+      - op: add
+        path: /spec/template/spec/kubeadmConfigSpec/initConfiguration/localAPIEndpoint
+        valueFrom:
+          template: |
+            bindPort: {{ .endpointPort }}
+      - op: add
+        path: /spec/template/spec/kubeadmConfigSpec/joinConfiguration/controlPlane
+        valueFrom:
+          template: |
+            localAPIEndpoint:
+              bindPort: {{ .endpointPort }}
   - name: kubeVip
     definitions:
     - selector:
@@ -324,6 +380,9 @@ spec:
                     - {name: cp_enable, value: "true"}
                     - {name: cp_namespace, value: kube-system}
                     - {name: vip_leaderelection, value: "true"}
+                    - {name: vip_leaseduration, value: "15"}
+                    - {name: vip_renewdeadline, value: "10"}
+                    - {name: vip_retryperiod, value: "2"}
                     securityContext:
                       capabilities: {add: [NET_ADMIN, NET_RAW]}
                     volumeMounts:
@@ -371,12 +430,16 @@ spec:
         - hostnamectl set-hostname "{{ local_hostname }}"
         - 'if [ -f /run/kubeadm/kubeadm.yaml ]; then sed -i ''s#path: /etc/kubernetes/admin.conf#path: /etc/kubernetes/super-admin.conf#'' /etc/kubernetes/manifests/kube-vip.yaml; fi'
         initConfiguration:
+          timeouts:
+            kubernetesAPICallSeconds: 300
           nodeRegistration:
             name: '{{ local_hostname }}'
             kubeletExtraArgs:
             - name: provider-id
               value: vsphere://{{ ds.meta_data.bios_uuid }}
         joinConfiguration:
+          timeouts:
+            kubernetesAPICallSeconds: 300
           nodeRegistration:
             name: '{{ local_hostname }}'
             kubeletExtraArgs:
@@ -394,6 +457,8 @@ spec:
       preKubeadmCommands:
       - hostnamectl set-hostname "{{ local_hostname }}"
       joinConfiguration:
+        timeouts:
+          kubernetesAPICallSeconds: 300
         nodeRegistration:
           name: '{{ local_hostname }}'
           kubeletExtraArgs:

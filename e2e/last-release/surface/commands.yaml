@@ -57,6 +57,12 @@ capi:
     --version: {}
     -V: {}
     -h: {}
+  ca:
+    --help: {}
+    --topics: {}
+    --version: {}
+    -V: {}
+    -h: {}
   delete:
     --env: {takesValue: true}
     --file: {takesValue: true}
@@ -138,7 +144,25 @@ capi:
     --version: {}
     -V: {}
     -h: {}
+  install:
+    --cloud:
+      enum: [sim, real]
+      takesValue: true
+    --dry-run: {}
+    --from: {takesValue: true}
+    --help: {}
+    --infrastructure:
+      forms: [repeated, 'split at ,']
+      takesValue: true
+    --set:
+      forms: [repeated]
+      takesValue: true
+    --url: {takesValue: true}
+    --version: {}
+    -V: {}
+    -h: {}
   kubeconfig:
+    --external: {}
     --help: {}
     --namespace: {default: default, takesValue: true}
     --version: {}
@@ -184,7 +208,12 @@ capi:
     -h: {}
   package:
     --help: {}
+    --platform:
+      default: linux-amd64
+      forms: [repeated, 'split at ,']
+      takesValue: true
     --version: {}
+    --without-helm: {}
     -V: {}
     -h: {}
   page:
@@ -192,6 +221,21 @@ capi:
     --version: {}
     -V: {}
     -h: {}
+  prometheus:
+    --help: {}
+    --version: {}
+    -V: {}
+    -h: {}
+    config:
+      --help: {}
+      --version: {}
+      -V: {}
+      -h: {}
+    rules:
+      --help: {}
+      --version: {}
+      -V: {}
+      -h: {}
   quickstart:
     --cloud:
       enum: [sim, real]
@@ -212,6 +256,46 @@ capi:
     -V: {}
     -h: {}
     -n: {default: default, takesValue: true}
+  run:
+    --help: {}
+    --prepare: {}
+    --version: {}
+    -V: {}
+    -h: {}
+    argument 0: {}
+  server:
+    --help: {}
+    --version: {}
+    -V: {}
+    -h: {}
+    invite:
+      --help: {}
+      --version: {}
+      -V: {}
+      -h: {}
+      argument 0: {}
+      required: [argument 0]
+    join:
+      --address: {takesValue: true}
+      --help: {}
+      --key-file: {takesValue: true}
+      --version: {}
+      -V: {}
+      -h: {}
+      argument 0: {}
+      required: [argument 0, --address]
+    list:
+      --help: {}
+      --version: {}
+      -V: {}
+      -h: {}
+    remove:
+      --help: {}
+      --version: {}
+      -V: {}
+      -h: {}
+      argument 0: {}
+      required: [argument 0]
   status:
     --help: {}
     --version: {}
@@ -219,6 +303,45 @@ capi:
     -h: {}
   token:
     --help: {}
+    --version: {}
+    -V: {}
+    -h: {}
+  topic-user:
+    --help: {}
+    --version: {}
+    -V: {}
+    -h: {}
+    create:
+      --format:
+        default: kcat
+        enum: [kcat, java]
+        takesValue: true
+      --help: {}
+      --role:
+        enum: [reader, submitter, auditor]
+        forms: [repeated, 'split at ,']
+        takesValue: true
+      --version: {}
+      -V: {}
+      -h: {}
+      argument 0: {}
+      required: [argument 0, --role]
+    list:
+      --help: {}
+      --version: {}
+      -V: {}
+      -h: {}
+    revoke:
+      --help: {}
+      --version: {}
+      -V: {}
+      -h: {}
+      argument 0: {}
+      required: [argument 0]
+  uninstall:
+    --force: {}
+    --help: {}
+    --purge: {}
     --version: {}
     -V: {}
     -h: {}
@@ -240,9 +363,15 @@ capi:
     -V: {}
     -h: {}
     apply:
+      --allow-outage: {}
       --cloud:
         enum: [sim, real]
         takesValue: true
+      --help: {}
+      --version: {}
+      -V: {}
+      -h: {}
+    copy-data:
       --help: {}
       --version: {}
       -V: {}
@@ -252,9 +381,21 @@ capi:
       --version: {}
       -V: {}
       -h: {}
+    preflight:
+      --help: {}
+      --version: {}
+      -V: {}
+      -h: {}
+    restore-data:
+      --help: {}
+      --version: {}
+      -V: {}
+      -h: {}
     rollback:
+      --allow-outage: {}
       --force: {}
       --help: {}
+      --restore-data: {}
       --version: {}
       -V: {}
       -h: {}
@@ -708,10 +849,12 @@ clusterctl:
       --kubeconfig: {takesValue: true}
       --kubeconfig-context: {takesValue: true}
       --namespace: {takesValue: true}
+      --output: {default: kubeconfig, takesValue: true}
       --role: {takesValue: true}
       --server: {takesValue: true}
       -h: {}
       -n: {takesValue: true}
+      -o: {default: kubeconfig, takesValue: true}
       argument 0: {}
       required: [argument 0]
     certificates:
@@ -731,6 +874,7 @@ clusterctl:
       --help: {}
       --kubeconfig: {takesValue: true}
       --kubeconfig-context: {takesValue: true}
+      --max-backup-age: {takesValue: true}
       --max-snapshot-age: {default: PT25H, takesValue: true}
       --min-certificate-life: {default: PT168H, takesValue: true}
       --namespace: {takesValue: true}
@@ -907,6 +1051,40 @@ clusterctl:
     -A: {}
     -h: {}
     -n: {takesValue: true}
+  qualify:
+    --cleanup: {takesValue: true}
+    --env: {takesValue: true}
+    --flavor: {takesValue: true}
+    --from: {takesValue: true}
+    --help: {}
+    --infrastructure: {takesValue: true}
+    --kubeconfig: {takesValue: true}
+    --kubeconfig-context: {takesValue: true}
+    --kubernetes-version: {takesValue: true}
+    --load-balancer: {}
+    --max-nodes: {default: '10', takesValue: true}
+    --namespace: {takesValue: true}
+    --report: {takesValue: true}
+    --skip-volume: {}
+    --storage-class: {takesValue: true}
+    --test-image: {default: 'docker.io/library/busybox:1.35.0', takesValue: true}
+    --timeout: {default: 30m, takesValue: true}
+    --upgrade-image: {takesValue: true}
+    --upgrade-to: {takesValue: true}
+    --worker-machine-count: {default: '2', takesValue: true}
+    --yes: {}
+    -h: {}
+    -i: {takesValue: true}
+    -n: {takesValue: true}
+    -y: {}
+    required: [-i]
+  republish:
+    --help: {}
+    --kubeconfig: {takesValue: true}
+    --kubeconfig-context: {takesValue: true}
+    --status: {}
+    --timeout: {default: '1800', takesValue: true}
+    -h: {}
   restore:
     --force: {}
     --help: {}
@@ -1083,6 +1261,7 @@ clusterctl:
       --set:
         forms: [repeated]
         takesValue: true
+      --upgrade-servers: {}
       --wait-provider-timeout: {default: '300', takesValue: true}
       --wait-providers: {}
       -b:
@@ -1158,6 +1337,7 @@ clusterctl:
       --set:
         forms: [repeated]
         takesValue: true
+      --upgrade-servers: {}
       --wait-provider-timeout: {default: '300', takesValue: true}
       -h: {}
     rollback:
@@ -1186,6 +1366,30 @@ clusterctl:
       -h: {}
       -n: {takesValue: true}
       -y: {}
+      argument 0: {}
+      required: [argument 0]
+  validate:
+    --help: {}
+    -h: {}
+    cluster:
+      --help: {}
+      --kubeconfig: {takesValue: true}
+      --kubeconfig-context: {takesValue: true}
+      --load-balancer: {}
+      --max-nodes: {default: '10', takesValue: true}
+      --namespace: {takesValue: true}
+      --output:
+        enum: [JSON, YAML]
+        takesValue: true
+      --skip-volume: {}
+      --storage-class: {takesValue: true}
+      --test-image: {default: 'docker.io/library/busybox:1.35.0', takesValue: true}
+      --timeout: {default: 5m, takesValue: true}
+      -h: {}
+      -n: {takesValue: true}
+      -o:
+        enum: [JSON, YAML]
+        takesValue: true
       argument 0: {}
       required: [argument 0]
   version:

@@ -8,6 +8,12 @@ autoscaling.v1.Scale:
     .replicas: {type: integer}
     .selector: {type: string}
 io.clusterapi.AnyObject: {type: object, x-kubernetes-preserve-unknown-fields: true}
+io.clusterapi.BackupStatus:
+  .intervalSeconds: {type: integer}
+  .location: {type: string}
+  .phase: {type: string}
+  .problem: {type: string}
+  .takenAt: {format: date-time, type: string}
 io.clusterapi.CheckReport:
   .findings:
     '[]':
@@ -23,6 +29,7 @@ io.clusterapi.CheckRequest:
   .objects:
     '[]': {type: AnyObject}
     maxItems: 100
+  .search: {type: boolean}
   required: [objects]
 io.clusterapi.ClusterHistory:
   .apiVersion: {type: string}
@@ -119,6 +126,14 @@ io.clusterapi.HistoryMeta:
   .name: {type: string}
   .namespace: {type: string}
   .resourceVersion: {type: string}
+io.clusterapi.KafkaRecovery:
+  .finished: {type: boolean}
+  .services:
+    .*:
+      .phase: {type: string}
+      .round: {type: integer}
+io.clusterapi.KafkaRecoveryRequest:
+  .start: {type: boolean}
 io.clusterapi.MergePatch: {type: object, x-kubernetes-preserve-unknown-fields: true}
 io.clusterapi.MoveResult:
   .result: {x-kubernetes-preserve-unknown-fields: true}
@@ -203,6 +218,12 @@ io.clusterapi.SafetyReport:
       .name: {type: string}
       .namespace: {type: string}
       .verdict: {type: string}
+  .planeBackup:
+    .ageSeconds: {type: integer}
+    .location: {type: string}
+    .message: {type: string}
+    .takenAt: {format: date-time, type: string}
+    .verdict: {type: string}
   .safeguards:
     '[]':
       .finding: {type: SafetyFinding}
@@ -219,6 +240,11 @@ io.clusterapi.SafetyReport:
 io.clusterapi.SafetyRequest:
   .namespaces:
     '[]': {type: string}
+io.clusterapi.ScrapeTargets:
+  '[]':
+    .labels: {type: AnyObject}
+    .targets:
+      '[]': {type: string}
 io.clusterapi.ServiceInfo:
   .build: {type: Texts}
   .java: {type: Texts}

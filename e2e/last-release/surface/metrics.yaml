@@ -21,6 +21,9 @@ controlplane-svc:
   capi_etcd_snapshot_late:
     labels: [cluster_namespace, cluster_name]
   capi_pki_keys_ready: {}
+  capi_plane_backup_age_seconds: {}
+  capi_plane_backup_failed: {}
+  capi_plane_backup_interval_seconds: {}
 gateway:
   capi_api_request_duration_seconds:
     labels: [verb]
@@ -35,15 +38,19 @@ gateway:
     labels: [deployment]
 libs:
   capi_conditions_waiting_total: {}
+  capi_disk_free_bytes: {}
   capi_dlq_records_total: {}
   capi_health_troubles: {}
   capi_heap_short: {}
   capi_history_lag: {}
+  capi_kafka_recovering: {}
   capi_lanes_waiting: {}
   capi_leading: {}
   capi_move_namespaces: {}
   capi_operations_in_flight: {}
   capi_partitions: {}
+  capi_plane_certificate_end_timestamp_seconds:
+    labels: [certificate]
   capi_planning_faults_total:
     labels: [kind]
   capi_planning_plans_total: {}

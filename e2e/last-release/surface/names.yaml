@@ -3,6 +3,8 @@ alert:
   CapiApiSlow: {}
   CapiAuditLost: {}
   CapiCertificateEnds: {}
+  CapiCertificateNotRenewed: {}
+  CapiClusterCaExpires: {}
   CapiClusterFails: {}
   CapiClusterStuck: {}
   CapiClustersHeld: {}
@@ -14,6 +16,9 @@ alert:
   CapiMoveOpen: {}
   CapiNoSingleLeader: {}
   CapiOperationsAtLimit: {}
+  CapiPlaneBackupFails: {}
+  CapiPlaneBackupOld: {}
+  CapiPlaneCertificateExpires: {}
   CapiPlanningFails: {}
   CapiPodDown: {}
   CapiReconcilesIdly: {}
@@ -32,8 +37,10 @@ cause:
   Approval: {}
   BootstrapDataPending: {}
   BootstrapFailed: {}
+  CertificatesExpired: {}
   CertificatesUnusable: {}
   ClassNotReady: {}
+  CloudAccountMismatch: {}
   CloudAtWork: {}
   CloudCallFails: {}
   ControlPlaneLost: {}
@@ -49,6 +56,7 @@ cause:
   HostGone: {}
   HostPending: {}
   HostStopped: {}
+  ImageMismatch: {}
   KindNotServed: {}
   MachineDeleting: {}
   NetworkPluginMissing: {}
@@ -137,6 +145,8 @@ reason:
   CapacityKnown: {}
   CertificateGenerationFailed: {}
   CertificatesCorrupted: {}
+  CertificatesExpireSoon: {}
+  CertificatesExpired: {}
   CertificatesGenerationFailed: {}
   CertificatesMissing: {}
   CertificatesUnusable: {}
@@ -147,7 +157,9 @@ reason:
   Checking: {}
   CheckingStore: {}
   Cloning: {}
+  CloudAccountMismatch: {}
   CloudNotChecked: {}
+  CloudResourceHasFault: {}
   ClusterAvailable: {}
   ClusterClassMissing: {}
   ClusterClassNotReconciled: {}
@@ -203,6 +215,7 @@ reason:
   DeletingBootstrapToken: {}
   DeletingFiles: {}
   DeletingNode: {}
+  DeletionCanceled: {}
   DeletionCompleted: {}
   DeletionFailed: {}
   DeletionRequested: {}
@@ -324,6 +337,7 @@ reason:
   KubeconfigSupplied: {}
   KubeconfigUnavailable: {}
   KubeconfigUnreadable: {}
+  KubeletVersionMismatch: {}
   KubeletsSilent: {}
   LabelMissing: {}
   LastZoneGone: {}
@@ -521,6 +535,7 @@ reason:
   RouteTableReconciliationFailed: {}
   Running: {}
   S3BucketCreationFailed: {}
+  SafeguardRemoved: {}
   Scaled: {}
   ScalingDown: {}
   ScalingDownUnknown: {}

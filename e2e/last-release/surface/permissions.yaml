@@ -190,6 +190,10 @@ azure-addons:
       Microsoft.Network/networkInterfaces/write, Microsoft.Network/networkSecurityGroups/join/action, Microsoft.Network/networkSecurityGroups/read, Microsoft.Network/networkSecurityGroups/write,
       Microsoft.Network/privateLinkServices/read, Microsoft.Network/publicIPAddresses/*, Microsoft.Network/virtualNetworks/read, Microsoft.Network/virtualNetworks/subnets/join/action,
       Microsoft.Network/virtualNetworks/subnets/read, Microsoft.Resources/subscriptions/providers/read]
+  pools:
+    required: [Microsoft.Compute/virtualMachineScaleSets/virtualMachines/instanceView/read, Microsoft.Compute/virtualMachineScaleSets/virtualMachines/networkInterfaces/ipConfigurations/publicIPAddresses/read,
+      Microsoft.Compute/virtualMachineScaleSets/virtualMachines/networkInterfaces/read, Microsoft.Compute/virtualMachineScaleSets/virtualMachines/read, Microsoft.Compute/virtualMachineScaleSets/virtualMachines/write,
+      Microsoft.Compute/virtualMachineScaleSets/write]
   required: [base for any manifest, cloud-controller for chartName=cloud-provider-azure, volumes for chartName=azuredisk-csi-driver]
   volumes:
     required: [Microsoft.Compute/disks/delete, Microsoft.Compute/disks/read, Microsoft.Compute/disks/write, Microsoft.Compute/locations/diskOperations/read, Microsoft.Compute/locations/operations/read,

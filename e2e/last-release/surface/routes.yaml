@@ -209,11 +209,21 @@
 /apis/cluster.x-k8s.io/v1beta2/namespaces/{namespace}/machinepools: *id020
 /apis/cluster.x-k8s.io/v1beta2/namespaces/{namespace}/machines: *id018
 /apis/cluster.x-k8s.io/v1beta2/namespaces/{namespace}/machinesets: *id020
+/apis/clusterctl.cluster.x-k8s.io/v1alpha3/backupstatus:
+  GET:
+    authenticated: true
+    returns: ['200', application/json]
 /apis/clusterctl.cluster.x-k8s.io/v1alpha3/diagnostics:
   GET:
     authenticated: true
     returns: ['200', application/json]
 /apis/clusterctl.cluster.x-k8s.io/v1alpha3/featurelevels:
+  POST:
+    accepts: [application/json]
+    authenticated: true
+    required: [a body]
+    returns: ['200', application/json]
+/apis/clusterctl.cluster.x-k8s.io/v1alpha3/kafkarecoveries:
   POST:
     accepts: [application/json]
     authenticated: true
@@ -522,12 +532,22 @@
 /q/metrics:
   GET:
     returns: ['200', text/plain, application/openmetrics-text]
+/q/targets:
+  /{name} GET:
+    authenticated: true
+    returns: ['200', text/plain]
+  GET:
+    authenticated: true
+    returns: ['200', application/json]
 /readyz:
   GET:
     returns: ['200', text/plain]
 /readyz/{check}:
   GET:
     returns: ['200', text/plain]
+/restores/{namespace}/{store}:
+  /{name} GET:
+    returns: ['200', application/octet-stream]
 /version:
   GET:
     authenticated: true

@@ -17,7 +17,21 @@ capi.azure.call-timeout: {default: 30S}
 capi.azure.endpoint: {}
 capi.azure.federated-token-file: {default: AZURE_FEDERATED_TOKEN_FILE}
 capi.azure.metadata-endpoint: {default: 'http://169.254.169.254'}
+capi.backup.directory: {}
+capi.backup.every: {default: 6H}
+capi.backup.keep: {default: '28'}
+capi.backup.passphrase-file: {}
+capi.backup.s3.access-key-id-file: {}
+capi.backup.s3.bucket: {}
+capi.backup.s3.ca-file: {}
+capi.backup.s3.endpoint: {}
+capi.backup.s3.path-style: {default: 'false'}
+capi.backup.s3.prefix: {}
+capi.backup.s3.region: {default: us-east-1}
+capi.backup.s3.secret-access-key-file: {}
 capi.conditions.settle: {default: 1S}
+capi.disk.directory: {}
+capi.disk.min-free-mb: {default: '1024'}
 capi.docker.addresses: {default: 10.213.0.0/16}
 capi.docker.allowed-mounts: {}
 capi.docker.call-timeout: {default: 120S}
@@ -28,9 +42,15 @@ capi.docker.pull: {default: 'true'}
 capi.extensions.client-certificate: {}
 capi.extensions.client-key: {}
 capi.extensions.service-addresses: {}
+capi.external-ca-file: {}
+capi.external-proxy: {default: none}
+capi.external-url: {}
 capi.feature-level.raise-at-start: {default: 'false'}
 capi.gateway.check-references: {default: 'true'}
 capi.gateway.client-ca: {}
+capi.gateway.loopback.certificate: {}
+capi.gateway.loopback.key: {}
+capi.gateway.restore-port: {}
 capi.gateway.roles-file: {}
 capi.gateway.shutdown-timeout: {}
 capi.gateway.tls.certificate: {}
@@ -72,13 +92,23 @@ capi.kafka.username: {}
 capi.leadership.candidate: {default: 'true'}
 capi.local.<part>.port: {default: 'kafka 19092, postgres 15432, simulator 14566, cluster-svc 18081, machine-svc 18082, controlplane-svc 18083, provider-aws 18084,
     provider-vsphere 18085, provider-azure 18086, provider-maas 18087, provider-docker 18088, bridge-svc 18089, gateway 16443'}
+capi.local.cloud: {}
+capi.local.compiler: {default: c1}
 capi.local.heap: {default: '192'}
+capi.local.kafka.external-address: {}
+capi.local.kafka.flush-each-write: {default: 'false, true'}
+capi.local.kafka.heap: {default: '256'}
 capi.local.port-offset: {default: '0'}
 capi.local.providers: {}
 capi.local.replicas: {default: '1'}
+capi.local.restore.port: {default: '18090'}
+capi.local.secure: {default: 'false, true'}
+capi.local.server-address: {}
 capi.local.start-timeout: {default: '90'}
 capi.local.state: {default: .local}
+capi.log.cloud-calls: {default: inherit}
 capi.log.level: {default: INFO}
+capi.log.rotated-directory: {}
 capi.maas.api-key: {}
 capi.maas.call-timeout: {default: 30S}
 capi.maas.endpoint: {}
@@ -89,6 +119,7 @@ capi.mirror.registry.password-file: {}
 capi.mirror.registry.url: {}
 capi.mirror.registry.username: {}
 capi.mirror.topics: {}
+capi.monitoring.token-file: {}
 capi.oidc.ca-file: {}
 capi.oidc.client-id: {}
 capi.oidc.client-secret-file: {}
@@ -100,11 +131,15 @@ capi.oidc.scopes: {default: openid email profile}
 capi.oidc.username-claim: {default: sub}
 capi.oidc.username-prefix: {default: 'oidc:'}
 capi.operations.at-once: {default: '64'}
+capi.outbound.ca-file: {}
+capi.outbound.proxy-oidc: {default: 'false'}
+capi.outbound.proxy-s3: {default: 'false'}
 capi.page.enabled: {default: 'true'}
 capi.page.folder: {}
 capi.page.session-life: {default: 8H}
 capi.page.url: {}
 capi.pki.key-pool-size: {default: '10'}
+capi.pki.management-directory: {}
 capi.postgres.call-timeout: {default: 10S}
 capi.postgres.password: {default: postgres}
 capi.postgres.password-file: {}
@@ -146,6 +181,7 @@ capi.simulator.host-cluster: {}
 capi.simulator.load-balancer.addresses: {default: '127.64.0.0/10, shared, 127, 0, 0, 1'}
 capi.simulator.maas.dns.port: {default: capi.simulator.port}
 capi.simulator.maas.machines: {default: '60'}
+capi.simulator.owner-only: {default: 'false'}
 capi.simulator.port: {default: '14566'}
 capi.simulator.vsphere.password: {default: simulated-password}
 capi.simulator.vsphere.user: {default: administrator@vsphere.local}

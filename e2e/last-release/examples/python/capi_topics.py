@@ -14,7 +14,7 @@ TIMEOUT = 30
 
 
 def options(description):
-    """The options that say how to reach Kafka."""
+    """Returns a parser with the options for the connection to Kafka."""
     parser = argparse.ArgumentParser(description=description)
     parser.add_argument("-b", "--broker", default="127.0.0.1:19092")
     parser.add_argument("-X", dest="settings", action="append", default=[], metavar="KEY=VALUE",
@@ -28,7 +28,7 @@ def connection(arguments):
 
 
 def run(main):
-    """Runs a program, and tells of Kafka's failures in one line."""
+    """Runs a program, and prints a Kafka error as one line."""
     try:
         sys.exit(main())
     except KafkaException as failure:
@@ -38,7 +38,7 @@ def run(main):
 
 
 def open_topic(kafka, topic, only_new=False):
-    """A consumer of all partitions. It stores no position in Kafka."""
+    """Returns a consumer of all partitions, which commits no offsets."""
     consumer = Consumer({"group.id": "capi-examples", "enable.auto.commit": False,
                          "enable.partition.eof": True, **kafka})
     found = consumer.list_topics(topic, TIMEOUT).topics[topic]

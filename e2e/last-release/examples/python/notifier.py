@@ -1,4 +1,4 @@
-"""Prints a line for each milestone of each cluster: first the past, then each new one."""
+"""Prints a line for each milestone of each cluster: first the earlier ones, then each new one."""
 
 import sys
 
@@ -6,7 +6,7 @@ import capi_topics
 
 
 def news(messages, codec):
-    """Yields each line once, although records repeat their milestones and may come twice."""
+    """Yields each line once, although records repeat their milestones and may be delivered twice."""
     newest = {}
     deleted = set()
     for message in messages:

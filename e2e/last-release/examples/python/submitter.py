@@ -33,7 +33,7 @@ def send(producer, key, value):
 
 
 def await_results(consumer, codec, key, position, seconds):
-    """Yields each result of the record once, until all are there."""
+    """Yields each result of the record once, until all have arrived."""
     deadline = time.monotonic() + seconds
     seen = set()
     while time.monotonic() < deadline:
@@ -55,7 +55,7 @@ def main():
     parser = capi_topics.options(__doc__)
     parser.add_argument("key", help="NAMESPACE/CLUSTER; submissions with one key keep their order")
     parser.add_argument("file", type=argparse.FileType(encoding="utf-8"))
-    parser.add_argument("--id", default=str(uuid.uuid4()), help="a repeated id changes nothing")
+    parser.add_argument("--id", default=str(uuid.uuid4()), help="the submission ID; a retry with the same ID changes nothing")
     parser.add_argument("--delete", action="store_true")
     parser.add_argument("--dry-run", action="store_true")
     parser.add_argument("--timeout", type=int, default=300, help="seconds to wait for the results")
@@ -71,7 +71,7 @@ def main():
         "namespace": arguments.key.split("/")[0],
         "dryRun": arguments.dry_run})
 
-    # Listen first, so that no result passes unseen.
+    # Open the consumer first, so that it misses no result.
     consumer = capi_topics.open_topic(kafka, "capi.manifests.results.v1", only_new=True)
     refused = False
     try:

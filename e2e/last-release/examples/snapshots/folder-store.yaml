@@ -1,4 +1,4 @@
-# Keeps snapshots in a folder of controlplane-svc. With ./capi, that is .local/snapshots/main.
+# Stores snapshots in a directory of controlplane-svc. With ./capi, that is .local/snapshots/main.
 apiVersion: operations.clusterapi.io/v1alpha1
 kind: SnapshotStore
 metadata:

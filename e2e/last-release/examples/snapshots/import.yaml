@@ -1,4 +1,4 @@
-# Finds the newest snapshot of a lost cluster in a store. Put in that cluster's name.
+# Finds the latest snapshot of a lost cluster in a SnapshotStore. Fill in that cluster's name.
 apiVersion: operations.clusterapi.io/v1alpha1
 kind: EtcdSnapshot
 metadata:

@@ -1,10 +1,10 @@
-# Keeps snapshots in a bucket. Put in your endpoint and your bucket.
+# Stores snapshots in an S3 bucket. Fill in your endpoint and your bucket.
 apiVersion: operations.clusterapi.io/v1alpha1
 kind: SnapshotStore
 metadata:
   name: main
 spec:
-  s3: # further fields: region, prefix, pathStyle, caBundle
+  s3: # other fields: region, prefix, pathStyle, caBundle
     endpoint: https://s3.example.com
     bucket: etcd
     secretName: s3

@@ -8,4 +8,4 @@ spec:
   storeName: main
   every: 1h
   keep: {last: 1, hourly: 24, daily: 7, weekly: 4} # the default, also for {}
-  beforeUpgrade: true # the default: a new version waits for its snapshot
+  beforeUpgrade: true # the default: an upgrade waits for its snapshot

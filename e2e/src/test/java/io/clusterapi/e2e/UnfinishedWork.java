@@ -31,7 +31,9 @@ final class UnfinishedWork {
           StoredRelease.V0_5,
           "2027-11-30T20:26:48Z",
           StoredRelease.V0_6,
-          "2027-12-01T22:54:55Z");
+          "2027-12-01T22:54:55Z",
+          StoredRelease.V0_7,
+          "2027-12-04T00:11:21Z");
 
   private static final String OPERATIONS = "operations.clusterapi.io/v1alpha1";
   private static final String NAMESPACE = "default";
