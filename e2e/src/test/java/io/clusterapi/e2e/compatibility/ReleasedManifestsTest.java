@@ -11,7 +11,6 @@ import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.e2e.stack.WorkloadCluster;
 import io.clusterapi.local.cluster.Bundle;
-import io.clusterapi.local.cluster.Recipe;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -83,7 +82,9 @@ class ReleasedManifestsTest {
 
   @Test
   void theExampleWindowsWorkersJoin() throws Exception {
-    Bundle linux = apply(new Recipe("azure", "default", "demo", "v1.35.3", 1, 0).bundle(List.of()));
+    String command =
+        "generate cluster demo -n default -i azure --worker-machine-count 0 --env examples/azure.env";
+    Bundle linux = apply(LastRelease.parse(LastRelease.generate(command)));
     apply(example("azure-windows-workers.yaml"));
     TestCluster demo = new TestCluster(stack, "default", "demo");
     applyInside(demo, "azure-cloud-provider.yaml");
