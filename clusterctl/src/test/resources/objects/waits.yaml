@@ -1,6 +1,7 @@
 # One case for each thing that a cluster can wait for. EveryCauseTest gives them to the commands,
 # and the simulated WaitingTest to the page's route. The fields of an object replace those of the
 # first document. "says" and "next" are parts of the answer, and "next" is a command.
+# A case may offer a step that destroys only if it names the evidence in "destroys".
 Cluster/demo:
   spec:
     infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSCluster, name: demo}
@@ -25,10 +26,12 @@ Machine/m:
   KubeadmControlPlane/cp: {status: {conditions: [{type: Available, status: "False", reason: NotAvailable, message: "The hosts of all control-plane Machines are gone, and etcd with them."}]}},
   EtcdRestore/r: {spec: {snapshotName: s1}, status: {phase: Booting, conditions: [{type: Ready, status: "False", reason: Booting, message: "Waiting for Machine cp-2"}]}}}}
 ---
-{cause: RestoreStalled, says: "the key is wrong", next: "clusterctl snapshot restore demo -n team --take-over", objects: {
+{cause: RestoreStalled, destroys: "the API server is silent", says: "the key is wrong", next: "clusterctl snapshot restore demo -n team --take-over", objects: {
+  Cluster/demo: {status: {conditions: [{type: Available, status: "True"}, {type: RemoteConnectionProbe, status: "False"}]}},
   EtcdRestore/r: {spec: {snapshotName: s1}, status: {phase: Booting, conditions: [{type: Stalled, status: "True", reason: WrongKey, message: "the key is wrong"}]}}}}
 ---
-{cause: ControlPlaneLost, says: "and etcd with them", next: "clusterctl snapshot restore demo -n team", objects: {
+{cause: ControlPlaneLost, destroys: "no instance is left, and the API server is silent", says: "and etcd with them", next: "clusterctl snapshot restore demo -n team", objects: {
+  Cluster/demo: {status: {conditions: [{type: Available, status: "True"}, {type: RemoteConnectionProbe, status: "False"}]}},
   KubeadmControlPlane/cp: {status: {conditions: [{type: Available, status: "False", reason: NotAvailable, message: "The hosts of all control-plane Machines are gone, and etcd with them."}]}},
   Machine/m: {status: {conditions: [{type: Ready, status: "False"}]}},
   AWSMachine/m: {status: {conditions: [{type: InstanceReady, status: "False", reason: Vanished, message: "an echo"}]}}}}
@@ -134,41 +137,41 @@ Machine/m:
 {cause: NetworkPluginMissing, says: "No CNI plugin is running", next: "kubectl --kubeconfig demo.kubeconfig apply -f network-plugin.yaml", objects: {
   Machine/m: {status: {nodeRef: {name: node}, conditions: [{type: NodeReady, status: "False", reason: NodeNotReady, message: "* Node.Ready: reason:NetworkPluginNotReady", lastTransitionTime: "2020-01-01T00:00:00Z"}]}}}}
 ---
-{cause: BootstrapFailed, says: "kubeadm join", next: "kubectl delete machine m -n team", objects: {
+{cause: BootstrapFailed, destroys: "an instance boots only once", says: "kubeadm join", next: "kubectl delete machine m -n team", objects: {
   Machine/m: {status: {conditions: [{type: Ready, status: "False"}]}},
   AWSMachine/m: {status: {conditions: [{type: InstanceReady, status: "False", reason: BootstrapFailed, message: "kubeadm join ended with 1"}]}}}}
 ---
-{cause: BootstrapFailed, says: "/var/log/pods", next: "clusterctl upgrade undo demo -n team --dry-run", objects: {
+{cause: BootstrapFailed, destroys: "an instance boots only once", says: "/var/log/pods", next: "clusterctl upgrade undo demo -n team --dry-run", objects: {
   KubeadmControlPlane/cp: {status: {version: v1.33.4}},
   Machine/m: {metadata: {labels: {cluster.x-k8s.io/control-plane: ""}}, spec: {version: v1.34.3}, status: {conditions: [{type: Ready, status: "False"}]}},
   AWSMachine/m: {status: {conditions: [{type: InstanceReady, status: "False", reason: BootstrapFailed, message: "kubeadm join ended with 1"}]}}}}
 ---
-{cause: HostStopped, says: "is stopped", next: "kubectl delete machine m -n team", objects: {
+{cause: HostStopped, destroys: "nobody has started it", says: "is stopped", next: "kubectl delete machine m -n team", objects: {
   Machine/m: {status: {conditions: [{type: Ready, status: "False"}]}},
-  AWSMachine/m: {status: {conditions: [{type: InstanceReady, status: "False", reason: InstanceStopped, message: "i-1", severity: "Error"}]}}}}
+  AWSMachine/m: {status: {conditions: [{type: InstanceReady, status: "False", reason: InstanceStopped, message: "i-1", severity: "Error", lastTransitionTime: "2026-01-01T11:00:00Z"}]}}}}
 ---
-{cause: HostGone, says: "is gone", next: "kubectl delete machine m -n team", objects: {
+{cause: HostGone, destroys: "the instance is gone", says: "is gone", next: "kubectl delete machine m -n team", objects: {
   Machine/m: {status: {conditions: [{type: Ready, status: "False"}]}},
   AWSMachine/m: {status: {conditions: [{type: InstanceReady, status: "False", reason: InstanceTerminated, message: "i-1", severity: "Error"}]}}}}
 ---
-{cause: NodeLost, says: "Node n was deleted", next: "kubectl delete machine m -n team", objects: {
-  Machine/m: {status: {conditions: [{type: FaultFree, status: "False", reason: NodeDeleted, message: "Node n was deleted"}]}}}}
+{cause: NodeLost, destroys: "the Node has not returned", says: "Node n was deleted", next: "kubectl delete machine m -n team", objects: {
+  Machine/m: {status: {conditions: [{type: FaultFree, status: "False", reason: NodeDeleted, message: "Node n was deleted", lastTransitionTime: "2026-01-01T11:00:00Z"}]}}}}
 ---
-{cause: Unhealthy, says: "DiskPressure", next: "kubectl delete machine m -n team", objects: {
+{cause: Unhealthy, destroys: "the health check has timed out", says: "DiskPressure", next: "kubectl delete machine m -n team", objects: {
   Machine/m: {status: {conditions: [{type: HealthCheckSucceeded, status: "False", reason: UnhealthyNode, message: "DiskPressure for 5m"}]}}}}
 ---
-{cause: RepairBlocked, says: "3 of 4 are unhealthy", next: "kubectl delete machine m -n team", objects: {
+{cause: RepairBlocked, destroys: "the health check has timed out", says: "3 of 4 are unhealthy", next: "kubectl delete machine m -n team", objects: {
   Machine/m: {status: {conditions: [{type: HealthCheckSucceeded, status: "False", reason: UnhealthyNode, message: "DiskPressure for 5m"}]}},
   MachineHealthCheck/all: {status: {conditions: [{type: RemediationAllowed, status: "False", reason: TooManyUnhealthy, message: "3 of 4 are unhealthy"}]}}}}
 ---
-{cause: DeletionHook, says: "A hook is blocking", next: "kubectl annotate machine m -n team pre-drain.delete.hook.machine.cluster.x-k8s.io/db-", objects: {
-  Machine/m: {metadata: {deletionTimestamp: "2026-01-01T11:00:00Z", annotations: {pre-drain.delete.hook.machine.cluster.x-k8s.io/db: "", pre-terminate.delete.hook.machine.cluster.x-k8s.io/db: ""}}, status: {conditions: [{type: Deleting, status: "True", reason: WaitingForPreDrainHook}]}}}}
+{cause: DeletionHook, destroys: "the hook has not finished", says: "A hook is blocking", next: "kubectl annotate machine m -n team pre-drain.delete.hook.machine.cluster.x-k8s.io/db-", objects: {
+  Machine/m: {metadata: {deletionTimestamp: "2026-01-01T11:00:00Z", annotations: {pre-drain.delete.hook.machine.cluster.x-k8s.io/db: "", pre-terminate.delete.hook.machine.cluster.x-k8s.io/db: ""}}, status: {conditions: [{type: Deleting, status: "True", reason: WaitingForPreDrainHook, lastTransitionTime: "2026-01-01T11:00:00Z"}]}}}}
 ---
 {cause: SuccessorPending, says: "the only member", next: "kubectl describe machine m -n team", objects: {
   Machine/m: {metadata: {deletionTimestamp: "2026-01-01T11:00:00Z"}, status: {conditions: [{type: Deleting, status: "True", reason: WaitingForReplacement, message: "it is the only member"}]}}}}
 ---
-{cause: Draining, says: "Pod db/main-0", next: "kubectl annotate machine m -n team machine.cluster.x-k8s.io/exclude-node-draining=true", objects: {
-  Machine/m: {metadata: {deletionTimestamp: "2026-01-01T11:00:00Z"}, status: {conditions: [{type: Deleting, status: "True", reason: DrainingNode, message: "Drain not completed yet:\n* Pod db/main-0: its budget forbids it"}]}}}}
+{cause: Draining, destroys: "the drain is overdue", says: "Pod db/main-0", next: "kubectl annotate machine m -n team machine.cluster.x-k8s.io/exclude-node-draining=true", objects: {
+  Machine/m: {metadata: {deletionTimestamp: "2026-01-01T10:30:00Z"}, status: {conditions: [{type: Deleting, status: "True", reason: DrainingNode, message: "Drain not completed yet:\n* Pod db/main-0: its budget forbids it"}]}}}}
 ---
 {cause: VolumesAttached, says: "pv-1", next: "kubectl describe machine m -n team", objects: {
   Machine/m: {metadata: {deletionTimestamp: "2026-01-01T11:00:00Z"}, status: {conditions: [{type: Deleting, status: "True", reason: WaitingForVolumeDetach, message: "pv-1"}]}}}}
@@ -213,8 +216,8 @@ Machine/m:
 {cause: RotationAtRest, says: "is paused after phase Switch", next: "clusterctl rotate cluster demo -n team --to retire", objects: {
   CredentialRotation/k: {status: {phase: Switch, conditions: [{type: Ready, status: "True", reason: PhaseReached}]}}}}
 ---
-{cause: OrderHeld, says: "was imported from a file", next: "kubectl annotate etcdrestore r -n team operations.clusterapi.io/held-", objects: {
-  EtcdRestore/r: {metadata: {annotations: {operations.clusterapi.io/held: "true"}}, status: {conditions: [{type: Stalled, status: "True", reason: Held}]}}}}
+{cause: OrderHeld, says: "was imported from a file", next: "kubectl annotate credentialrotation r -n team operations.clusterapi.io/held-", objects: {
+  CredentialRotation/r: {metadata: {annotations: {operations.clusterapi.io/held: "true"}}, status: {conditions: [{type: Stalled, status: "True", reason: Held}]}}}}
 ---
 {cause: Freeze, says: "until 2040-01-01T00:00:00Z", next: "kubectl edit maintenancewindow w -n team", objects: {
   Cluster/demo: {metadata: {annotations: {
@@ -291,8 +294,46 @@ Machine/m:
   AWSMachine/m: {spec: {ami: {id: ami-old}}}}}
 ---
 {cause: Replacing, says: "differs from its spec", next: "kubectl describe cluster demo -n team", objects: {
-  Cluster/demo: {status: {conditions: [{type: Available, status: "True"}, {type: Reconciling, status: "True", reason: Reconciling, message: "Waiting until ControlPlaneMachinesUpToDate is True"}]}}}}
+  Cluster/demo: {status: {conditions: [{type: Available, status: "True"}, {type: Reconciling, status: "True", reason: Reconciling, message: "Waiting until ControlPlaneMachinesUpToDate is True"}, {type: ControlPlaneMachinesUpToDate, status: "False"}]}}}}
 ---
 {cause: ScalingBlocked, says: "newer version than the control plane", next: "kubectl edit machinedeployment md -n team", objects: {
   KubeadmControlPlane/cp: {spec: {version: v1.35.3, machineTemplate: {}}},
   MachineDeployment/md: {spec: {template: {spec: {version: v1.36.1}}}, status: {conditions: [{type: RollingOut, status: "True", reason: RollingOut, message: "Rolling out 1 not up-to-date replicas"}]}}}}
+---
+{cause: HeldAfterRestore, says: "holds this cluster", next: "clusterctl restore --status", objects: {
+  Cluster/demo: {status: {conditions: [{type: Paused, status: "True", reason: HeldAfterRestore}]}}}}
+---
+{cause: DeletionPending, says: "its Cluster still needs it", next: "kubectl annotate kubeadmcontrolplane cp -n team operations.clusterapi.io/used-by-", objects: {
+  KubeadmControlPlane/cp: {metadata: {deletionTimestamp: "2026-01-01T11:00:00Z", annotations: {operations.clusterapi.io/used-by: Cluster demo}}}}}
+---
+{cause: DeletionPending, says: "MachinePool mp was deleted", next: "kubectl annotate machinepool mp -n team operations.clusterapi.io/used-by-", objects: {
+  MachinePool/mp: {metadata: {deletionTimestamp: "2026-01-01T11:00:00Z", annotations: {operations.clusterapi.io/used-by: Cluster demo}}}}}
+---
+{cause: DeclaredValueDiffers, says: "spec.clusterNetwork.pods differs", next: "kubectl edit cluster demo -n team", objects: {
+  Cluster/demo: {status: {conditions: [{type: Available, status: "True"}, {type: NetworkAsDeclared, status: "False", reason: DeclaredValueDiffers, message: "spec.clusterNetwork.pods differs"}]}},
+  Machine/m: {status: {conditions: [{type: Ready, status: "False", reason: NotReady, message: "an echo"}]}}}}
+---
+{cause: Unexplained, says: "with the reason Odd: something new", next: "kubectl describe cluster demo -n team", objects: {
+  Cluster/demo: {status: {conditions: [{type: Available, status: "True"}, {type: Reconciling, status: "False", reason: Odd, message: "something new"}]}}}}
+---
+{cause: BootstrapDataBlocked, says: "Secret mirror", next: "kubectl describe kubeadmconfig m -n team", objects: {
+  Machine/m: {spec: {bootstrap: {configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfig, name: m}}}, status: {conditions: [{type: BootstrapConfigReady, status: "False", reason: NotReady, message: "an echo"}]}},
+  KubeadmConfig/m: {status: {conditions: [{type: FaultFree, status: "False", reason: BootstrapInputInvalid, message: "Secret mirror does not exist"}]}}}}
+---
+{cause: BootstrapDataBlocked, says: "of MachinePool mp", next: "kubectl describe kubeadmconfig mp -n team", objects: {
+  MachinePool/mp: {spec: {template: {spec: {bootstrap: {configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfig, name: mp}}}}}},
+  KubeadmConfig/mp: {status: {conditions: [{type: FaultFree, status: "False", reason: BootstrapInputInvalid, message: "Secret mirror does not exist"}]}}}}
+---
+{cause: SuccessorBlocked, says: "restart the kubelet", next: "kubectl describe machine m -n team", objects: {
+  Machine/m: {metadata: {deletionTimestamp: "2026-01-01T11:00:00Z"}, status: {conditions: [{type: Deleting, status: "True", reason: WaitingForReplacement}, {type: NodeReady, status: "False", reason: NodeDeleted}]}}}}
+---
+{cause: OrderHeld, destroys: "the API server is silent", says: "was imported from a file", next: "kubectl annotate etcdrestore r -n team operations.clusterapi.io/held-", objects: {
+  Cluster/demo: {status: {conditions: [{type: Available, status: "True"}, {type: RemoteConnectionProbe, status: "False"}]}},
+  EtcdRestore/r: {metadata: {annotations: {operations.clusterapi.io/held: "true"}}, status: {conditions: [{type: Stalled, status: "True", reason: Held}]}}}}
+---
+{cause: NotPublished, says: "shorten spec.files", next: "kubectl edit kubeadmcontrolplane cp -n team", objects: {
+  Cluster/demo: {status: {conditions: [{type: ControlPlaneAvailable, status: "False", reason: ObjectDoesNotExist, message: "an echo"}]}},
+  KubeadmControlPlane/cp: {status: {conditions: [{type: Published, status: "False", reason: RecordTooLarge, message: "shorten spec.files"}]}}}}
+---
+{cause: RenewalFailed, says: "no such image", next: "kubectl edit kubeadmcontrolplane cp -n team", objects: {
+  KubeadmControlPlane/cp: {status: {conditions: [{type: RollingOut, status: "True", reason: RenewalFailed, message: "no such image"}]}}}}

@@ -160,9 +160,10 @@ io.clusterapi:
     required: [cluster]
     properties: {cluster: string, at: time, objects: {type: array, maxItems: 500, items: AnyObject}}
   Wait:
-    description: What a cluster is waiting for. It is empty if the Cluster does not exist.
+    description: What a cluster is waiting for. It is empty if the Cluster does not exist. The effect of a step is Look, Fix or Destroy.
     properties: {cause: string, need: string, text: string, detail: string, object: string, since: time,
-                 next: [{properties: {text: string, command: string}}], hold: Wait, unread: [string]}
+                 deadline: time, overdue: boolean, responsible: string,
+                 next: [{properties: {text: string, command: string, effect: string}}], hold: Wait, unread: [string]}
 
   SafetyRequest: {description: "Without namespaces, the report covers all.", properties: {namespaces: [string]}}
   SafetyReport:

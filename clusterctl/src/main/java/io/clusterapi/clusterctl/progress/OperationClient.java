@@ -143,6 +143,7 @@ public record OperationClient(ApiClient api, String namespace, String cluster) {
     }
     return wait.need() != Need.Release
         || wait.cause() == Cause.Paused
+        || wait.cause() == Cause.HeldAfterRestore
         || (!kind.equals("EtcdSnapshot") && wait.cause() != Cause.RotationAtRest);
   }
 

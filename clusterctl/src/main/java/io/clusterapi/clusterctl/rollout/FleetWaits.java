@@ -10,6 +10,7 @@ import io.clusterapi.model.rollout.Rollouts;
 import io.clusterapi.model.waiting.Need;
 import io.clusterapi.model.waiting.Wait;
 import io.clusterapi.model.waiting.Waits;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,7 +21,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What the most urgent Clusters of a rollout wait for. It reads again only after a change. */
+/**
+ * What the most urgent Clusters of a rollout wait for. It reads again only after a change or a
+ * deadline.
+ */
 public final class FleetWaits {
   private static final int MOST = 3;
 
@@ -50,7 +54,7 @@ public final class FleetWaits {
               .map(policy -> List.of(cluster.get(), policy))
               .orElse(List.of(cluster.get()));
       Wait wait =
-          known.containsKey(inputs)
+          known.containsKey(inputs) && !hasExpired(known.get(inputs))
               ? known.get(inputs)
               : Waits.find(
                   cluster.get(), new ApiWaitSource(api, inputs, Set.of()), clock.instant());
@@ -64,6 +68,12 @@ public final class FleetWaits {
     }
     known = fresh;
     return waits;
+  }
+
+  private boolean hasExpired(Wait wait) {
+    return !wait.overdue()
+        && !wait.deadline().isEmpty()
+        && clock.instant().isAfter(Instant.parse(wait.deadline()));
   }
 
   private static List<Standing> choose(FleetStatus status, Fleet fleet) {

@@ -1,5 +1,6 @@
 package io.clusterapi.clusterctl.waiting;
 
+import io.clusterapi.model.waiting.Cause;
 import io.clusterapi.model.waiting.Need;
 import io.clusterapi.model.waiting.Wait;
 import java.time.Duration;
@@ -28,12 +29,12 @@ public final class WaitNews {
   public List<String> take(Wait wait) {
     Instant now = clock.instant();
     // A message may change with each try, while its cause lasts.
-    List<Object> subject = List.of(wait.cause(), wait.object());
+    List<Object> subject = List.of(wait.cause(), wait.object(), wait.overdue());
     if (!subject.equals(seen)) {
       seen = subject;
       seenSince = now;
     }
-    if (now.isBefore(seenSince.plus(patience(wait.need())))) {
+    if (now.isBefore(seenSince.plus(patience(wait)))) {
       return List.of();
     }
     List<String> lines = wait.need() == Need.Nothing ? List.of() : WaitText.briefly(wait);
@@ -42,8 +43,12 @@ public final class WaitNews {
     return news;
   }
 
-  private static Duration patience(Need need) {
-    return switch (need) {
+  private static Duration patience(Wait wait) {
+    // These may last only a moment, while one service has not heard from another yet.
+    if (wait.overdue() || wait.cause() == Cause.Unexplained) {
+      return STEP_LASTS;
+    }
+    return switch (wait.need()) {
       case Repair -> Duration.ZERO;
       case Release -> HOLD_LASTS;
       case Nothing, Time, Retry -> STEP_LASTS;

@@ -1,5 +1,6 @@
 package io.clusterapi.clusterctl.waiting;
 
+import io.clusterapi.model.waiting.Effect;
 import io.clusterapi.model.waiting.Need;
 import io.clusterapi.model.waiting.Wait;
 import java.time.DateTimeException;
@@ -35,7 +36,7 @@ public final class WaitText {
     return text.lines;
   }
 
-  /** The same without the advice for steps that go on by themselves. */
+  /** The same without the advice and the deadline for steps that go on by themselves. */
   public static List<String> briefly(Wait wait) {
     WaitText text = new WaitText(0);
     text.add(wait, wait.need() != Need.Time);
@@ -51,9 +52,17 @@ public final class WaitText {
     if (!wait.detail().isEmpty()) {
       addWords(MARGIN, wait.detail());
     }
+    if (advises && !wait.deadline().isEmpty()) {
+      addWords(
+          LABEL.formatted(wait.overdue() ? "Overdue:" : "Due:"),
+          "Progress %s due by %s from %s."
+              .formatted(wait.overdue() ? "was" : "is", wait.deadline(), wait.responsible()));
+    }
     for (int i = 0; advises && i < wait.next().size(); i++) {
-      addWords(LABEL.formatted(i == 0 ? "Next:" : ""), wait.next().get(i).text() + ":");
-      addCommand(wait.next().get(i).command());
+      Wait.Step step = wait.next().get(i);
+      String warning = step.effect() == Effect.Destroy ? ". This cannot be undone" : "";
+      addWords(LABEL.formatted(i == 0 ? "Next:" : ""), step.text() + warning + ":");
+      addCommand(step.command());
     }
     if (wait.hold() != null) {
       add(wait.hold(), true);

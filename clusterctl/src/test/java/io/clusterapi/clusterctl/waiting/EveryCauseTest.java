@@ -12,26 +12,39 @@ import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.redaction.FieldRedaction;
 import io.clusterapi.model.waiting.Cause;
+import io.clusterapi.model.waiting.Effect;
+import io.clusterapi.model.waiting.Need;
 import io.clusterapi.model.waiting.ReasonCatalog;
+import io.clusterapi.model.waiting.Wait;
 import io.clusterapi.model.waiting.WaitSource;
 import io.clusterapi.model.waiting.Waits;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each cause reaches {@code describe}, a command that waits, and {@code rollout status}. */
 class EveryCauseTest extends CommandTest {
   private static final String GAP = "<gap>";
+
+  private static final Pattern LOOKS =
+      Pattern.compile(" (describe|get|list|check|status|--status|--dry-run)( |$)");
+  private static final Pattern RESTORES =
+      Pattern.compile("snapshot restore|annotate etcdrestore|upgrade undo(?!.*--dry-run)");
+  private static final Pattern GIVES_UP =
+      Pattern.compile("delete machine |exclude-node-draining|delete\\.hook");
 
   private static List<JsonNode> documents;
 
@@ -51,6 +64,11 @@ class EveryCauseTest extends CommandTest {
     serve("CredentialRotation");
     serve("RolloutPolicy");
     Map<String, ObjectNode> objects = build(example);
+    // A command that waits reads the system's clock, and must find the same waits overdue.
+    for (Map.Entry<String, ObjectNode> entry : objects.entrySet()) {
+      String older = entry.getValue().toString().replace("2026-01-01T", "2025-12-01T");
+      entry.setValue((ObjectNode) Mapper.json().readTree(older));
+    }
     objects.values().forEach(server::put);
 
     assertThat(findCause(objects)).isEqualTo(cause);
@@ -104,6 +122,62 @@ class EveryCauseTest extends CommandTest {
         .filter(object -> object.path("spec").has("clusterUID"))
         .forEach(order -> order.withObject("/spec").set("clusterUID", FieldRedaction.HIDDEN));
     assertThat(findCause(objects)).as("as release 0.5 stored them").isEqualTo(cause);
+  }
+
+  @ParameterizedTest
+  @MethodSource("cases")
+  void aPromiseHoldsUntilItsDeadlineAndThenOnlyItsNeedAndAdviceChange(JsonNode example) {
+    Map<String, ObjectNode> objects = build(example);
+    Wait early = find(objects, Instant.parse("2026-01-01T11:00:00Z"));
+    assertThat(early.deadline().isEmpty()).isEqualTo(early.cause().need() != Need.Time);
+    if (!early.deadline().isEmpty()) {
+      Instant deadline = Instant.parse(early.deadline());
+      assertThat(find(objects, deadline).need()).isEqualTo(Need.Time);
+      Wait late = find(objects, deadline.plusSeconds(1));
+      assertThat(late.cause()).isEqualTo(early.cause());
+      assertThat(late.need()).isEqualTo(Need.Repair);
+      assertThat(late.responsible()).isNotEmpty();
+      assertThat(late.next()).isNotEmpty();
+    }
+    assertThat(find(objects, Instant.parse("2026-01-02T00:00:00Z")).next())
+        .noneMatch(step -> step.text().contains("No action"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("cases")
+  void aStepHasTheEffectOfItsCommandAndDestroysOnlyOnEvidence(JsonNode example) {
+    Map<String, ObjectNode> objects = build(example);
+    Instant now = terminal(folder).clock().instant();
+    Wait wait = find(objects, now);
+    assertThat(wait.cause().name()).isEqualTo(example.path("cause").asText());
+    assertThat(wait.next().stream().anyMatch(step -> step.effect() == Effect.Destroy))
+        .isEqualTo(example.has("destroys"));
+    for (Wait.Step step : wait.next()) {
+      assertThat(step.effect()).as(step.command()).isEqualTo(effectOf(step.command()));
+    }
+
+    objects
+        .get("Cluster/demo")
+        .withArray("/status/conditions")
+        .insertObject(0)
+        .put("type", "RemoteConnectionProbe")
+        .put("status", "True");
+    assertThat(find(objects, now).next())
+        .as("while the API server answers")
+        .noneMatch(step -> RESTORES.matcher(step.command()).find());
+  }
+
+  static List<JsonNode> cases() {
+    return documents.subList(1, documents.size());
+  }
+
+  private static Effect effectOf(String command) {
+    if (LOOKS.matcher(command).find()) {
+      return Effect.Look;
+    }
+    return RESTORES.matcher(command).find() || GIVES_UP.matcher(command).find()
+        ? Effect.Destroy
+        : Effect.Fix;
   }
 
   /** Each reason takes the place of another reason of its cause, in all cases of that cause. */
@@ -209,9 +283,12 @@ class EveryCauseTest extends CommandTest {
   }
 
   private Cause findCause(Map<String, ObjectNode> objects) {
-    WaitSource source = WaitSource.of(List.copyOf(objects.values()));
-    return Waits.find(objects.get("Cluster/demo"), source, terminal(folder).clock().instant())
-        .cause();
+    return find(objects, terminal(folder).clock().instant()).cause();
+  }
+
+  private static Wait find(Map<String, ObjectNode> objects, Instant now) {
+    return Waits.find(
+        objects.get("Cluster/demo"), WaitSource.of(List.copyOf(objects.values())), now);
   }
 
   private static ObjectNode withNewGeneration(ObjectNode object) {

@@ -17,6 +17,7 @@ import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.SimulatedClouds;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
+import io.clusterapi.e2e.stack.WorkloadCluster;
 import io.clusterapi.local.Component;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
@@ -25,6 +26,7 @@ import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.Manifests;
 import io.clusterapi.model.waiting.Cause;
 import io.clusterapi.model.waiting.Need;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -57,6 +59,8 @@ class WaitingTest {
 
   /** The provider learns of a host's end only when it next asks the cloud. */
   private static final Duration NEXT_LOOK = Duration.ofSeconds(90);
+
+  private static final Duration PATIENCE = Duration.ofMinutes(15);
 
   @TempDir static Path folder;
   private static Stack stack;
@@ -143,6 +147,13 @@ class WaitingTest {
     awaitAnswer(Cause.None, SOON);
     patch("Cluster", "demo", "{spec: {paused: true}}");
     follow(sees(Cause.Paused, SOON, false), 0);
+    awaitAnswer(Cause.None, SOON);
+    patch(
+        "MachineDeployment",
+        "demo-md-0",
+        "{metadata: {annotations: {cluster.x-k8s.io/paused: ''}}}");
+    follow(sees(Cause.ObjectPaused, SOON, false), 0);
+    awaitAnswer(Cause.None, SOON);
 
     try (SimulatedClouds clouds = new SimulatedClouds(stack)) {
       clouds.rule("", "quota").put("resource", "instance").put("limit", 0);
@@ -160,7 +171,7 @@ class WaitingTest {
         worker.at("/metadata/name").asText(),
         "{metadata: {annotations: {pre-drain.delete.hook.machine.cluster.x-k8s.io/db: mine}}}");
     callAws("StopInstances", worker);
-    JsonNode stopped = sees(Cause.HostStopped, NEXT_LOOK, false);
+    sees(Cause.HostStopped, NEXT_LOOK, false);
     stack.local().kill(Component.CLUSTER);
     stack.local().startService(Component.CLUSTER);
     awaitCount(Cause.HostStopped);
@@ -168,14 +179,16 @@ class WaitingTest {
         .singleElement()
         .asString()
         .contains("broken", "demo", "Problem");
-    follow(stopped, 0);
-    follow(sees(Cause.DeletionHook, SOON, false), 0);
+    followLastResort();
+    sees(Cause.DeletionHook, SOON, false);
+    followLastResort();
     awaitAnswer(Cause.None, Settings.patience());
 
     addStore();
     run(0, "snapshot take demo");
     callAws("TerminateInstances", cluster.controlPlaneMachines().get(0));
-    JsonNode lost = sees(Cause.ControlPlaneLost, NEXT_LOOK, false);
+    awaitDestroyingStep();
+    JsonNode lost = sees(Cause.ControlPlaneLost, SOON, false);
     assertThat(clusterctl(0, lost.at("/next/0/command").asText() + " --yes"))
         .contains("Restored")
         .doesNotContain("Exception", "Failed", "Problem:", "Trouble:");
@@ -184,6 +197,9 @@ class WaitingTest {
     assertThat(run(0, "rotate cluster demo --to trust").strip())
         .doesNotContain("Problem:")
         .endsWith(sees(Cause.RotationAtRest, NEXT_LOOK, false).at("/next/0/command").asText());
+    follow(ask(), 0);
+    assertThat(awaitAnswer(Cause.RotationAtRest, NEXT_LOOK).at("/next/0/command").asText())
+        .endsWith("retire");
 
     patch(
         "Machine",
@@ -193,7 +209,7 @@ class WaitingTest {
     assertThat(deletion.split("error:"))
         .hasSize(2)
         .allMatch(part -> part.contains("A hook is blocking the deletion of Machine"));
-    follow(ask(), 0);
+    followLastResort();
     cluster.awaitGone();
     assertThat(ask()).isEmpty();
     await()
@@ -204,6 +220,48 @@ class WaitingTest {
                 assertThat(scrape("capi_clusters{"))
                     .isNotEmpty()
                     .allMatch(line -> line.endsWith(" 0.0") || line.contains("Settled")));
+  }
+
+  @Test
+  void aMistakeThatWouldWaitForeverIsAProblem() throws Exception {
+    cluster = new TestCluster(stack, "mistaken", "demo").apply(1, 1).awaitReady(1, 1);
+    awaitAnswer(Cause.None, SOON);
+    List<String> instances = listInstances();
+    stack
+        .api()
+        .delete(TestCluster.CONTROL_PLANE, "KubeadmControlPlane", "mistaken", "demo-control-plane");
+    follow(sees(Cause.DeletionPending, SOON, false), 0);
+    awaitAnswer(Cause.None, SOON);
+    stack.api().delete(TestCluster.AWS, "AWSCluster", "mistaken", "demo");
+    follow(sees(Cause.DeletionPending, SOON, false), 0);
+    awaitAnswer(Cause.None, NEXT_LOOK);
+    assertThat(listInstances()).isEqualTo(instances);
+
+    patch(
+        "KubeadmConfigTemplate",
+        "demo-md-0",
+        "{spec: {template: {spec: {files: [{path: /etc/auth, contentFrom: {secret: {name: mirror, key: auth}}}]}}}}");
+    cluster.scaleWorkers(2);
+    assertThat(sees(Cause.BootstrapDataBlocked, SOON, false).path("detail").asText())
+        .contains("mirror");
+    stack
+        .api()
+        .apply(
+            yaml(
+                "{apiVersion: v1, kind: Secret, metadata: {namespace: mistaken, name: mirror}, stringData: {auth: x}}"));
+    awaitAnswer(Cause.None, Settings.patience());
+
+    ObjectNode only = cluster.controlPlaneMachines().get(0);
+    try (KubernetesClient workload = WorkloadCluster.client(cluster)) {
+      workload.nodes().withName(only.at("/status/nodeRef/name").asText()).delete();
+    }
+    sees(Cause.NodeLost, NEXT_LOOK, false);
+    Thread.sleep(PATIENCE.toMillis());
+    assertThat(ask().findValuesAsText("effect")).containsOnly("Look");
+    stack.api().delete(TestCluster.CORE, "Machine", "mistaken", only.at("/metadata/name").asText());
+    sees(Cause.SuccessorBlocked, SOON, false);
+    cluster.delete();
+    cluster.awaitGone();
   }
 
   /** The page sends the objects of a past moment in the same way. */
@@ -244,6 +302,7 @@ class WaitingTest {
     JsonNode answer = awaitAnswer(cause, within);
     String described =
         Commands.clusterctlAnyCode(stack.local().kubeconfig(), in("describe cluster demo"));
+
     assertThat(joined(described.split("\n\n", 2)[0])).contains(words(answer));
     if (inRollout) {
       assertThat(joined(status())).contains(words(answer));
@@ -299,6 +358,25 @@ class WaitingTest {
                   .isEqualTo(cause.name());
             });
     return ask();
+  }
+
+  private List<String> listInstances() {
+    return cluster.machines().stream().map(one -> one.at("/spec/providerID").asText()).toList();
+  }
+
+  /** A step that destroys is offered only after the gentler one has had its time. */
+  private void followLastResort() throws Exception {
+    assertThat(ask().findValuesAsText("effect")).containsExactly("Look");
+    Thread.sleep(PATIENCE.toMillis());
+    awaitDestroyingStep();
+    follow(ask(), 1);
+  }
+
+  private void awaitDestroyingStep() {
+    await()
+        .atMost(NEXT_LOOK.multipliedBy(2))
+        .pollInterval(SOON)
+        .untilAsserted(() -> assertThat(ask().findValuesAsText("effect")).contains("Destroy"));
   }
 
   /** Runs a command of the answer. No kubectl can call a simulation, so this acts as it would. */

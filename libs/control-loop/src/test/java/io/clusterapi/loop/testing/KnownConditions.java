@@ -40,8 +40,8 @@ public final class KnownConditions {
 
   private static final String ROLLING_OUT =
       """
-      RollingOut: True=RollingOut False=NotRollingOut,RolloutHeld Unknown=RollingOutUnknown
-      Reconciling: True=Reconciling,RolloutHeld,Paused,NotYetReported False=AsDeclared,Paused Unknown=MachineRefused,DowngradeHeld,ControlPlaneStalled
+      RollingOut: True=RollingOut,RenewalFailed False=NotRollingOut,RolloutHeld Unknown=RollingOutUnknown
+      Reconciling: True=Reconciling,RolloutHeld,Paused,NotYetReported False=AsDeclared,Paused,DeclaredValueDiffers Unknown=MachineRefused,DowngradeHeld,ControlPlaneStalled
       Stalled: True=MachineRefused,DowngradeHeld,ControlPlaneStalled
       """;
 
@@ -61,6 +61,7 @@ public final class KnownConditions {
               WorkerMachinesUpToDate: True=UpToDate,NoReplicas False=NotUpToDate Unknown=UpToDateUnknown,InternalError
               FaultFree: False=MachineHasFault,KindNotServed,CloudResourceHasFault
               RemoteConnectionProbe: True=ProbeSucceeded False=ProbeFailed
+              NetworkAsDeclared: False=DeclaredValueDiffers
               Deleting: False=NotDeleting True=WaitingForBeforeDeleteHook,WaitingForWorkersDeletion,WaitingForControlPlaneDeletion,WaitingForInfrastructureDeletion,DeletionCompleted
               TopologyReconciled: True=ReconcileSucceeded False=ReconcileFailed,ClusterClassNotReconciled,ClusterCreating,ClusterUpgrading,MachineDeploymentsUpgradeDeferred,MachinePoolsUpgradeDeferred,RolloutHeld
               """
@@ -134,6 +135,7 @@ public final class KnownConditions {
               """
               Ready: True=Ready False=NotReady Unknown=ReadyUnknown
               DataSecretAvailable: True=Available False=NotAvailable
+              FaultFree: False=BootstrapInputInvalid
               CertificatesAvailable: True=Available Unknown=InternalError
               Paused: True=Paused False=NotPaused
               """),

@@ -7,30 +7,37 @@ import static io.clusterapi.model.waiting.Need.Time;
 
 /**
  * Everything that a cluster can wait for. Scripts read these names. Each needs a case in
- * clusterctl's {@code waits.yaml}, or the build fails.
+ * clusterctl's {@code waits.yaml}, or the build fails. A cause that needs only time has a {@link
+ * Promise} instead of a need.
  */
 public enum Cause {
   None(Need.Nothing),
 
   // the whole cluster
   Paused(Release),
-  Deleting(Time),
-  Restoring(Time),
+  HeldAfterRestore(Release),
+  DeletionPending(Repair),
+  Deleting(Promise.DELETION),
+  Restoring(Promise.RESTORE),
   RestoreStalled(Repair),
   ControlPlaneLost(Repair),
   ApiServerSilent(Retry),
   CertificatesUnusable(Retry),
   CertificatesExpired(Repair),
+  RenewalFailed(Repair),
   ClassNotReady(Retry),
   TopologyFailed(Repair),
   ExtensionHook(Release),
   KindNotServed(Retry),
   ObjectMissing(Retry),
   PlanningFails(Retry),
-  Unavailable(Time),
+  NotPublished(Repair),
+  Unavailable(Promise.AVAILABILITY),
+  DeclaredValueDiffers(Repair),
+  Unexplained(Repair),
 
   // clouds
-  CloudAtWork(Time),
+  CloudAtWork(Promise.CLOUD),
   CloudCallFails(Retry),
   CredentialsRefused(Repair),
   CloudAccountMismatch(Repair),
@@ -40,10 +47,11 @@ public enum Cause {
   ProviderFault(Repair),
 
   // Machines
-  BootstrapDataPending(Time),
-  HostPending(Time),
-  NodePending(Time),
-  NodeNotReady(Time),
+  BootstrapDataPending(Promise.BOOTSTRAP_DATA),
+  BootstrapDataBlocked(Repair),
+  HostPending(Promise.INSTANCE),
+  NodePending(Promise.JOIN),
+  NodeNotReady(Promise.NODE),
   NetworkPluginMissing(Repair),
   BootstrapFailed(Repair),
   ImageMismatch(Repair),
@@ -53,14 +61,15 @@ public enum Cause {
   Unhealthy(Repair),
   RepairBlocked(Repair),
   DeletionHook(Release),
-  SuccessorPending(Time),
-  Draining(Time),
-  VolumesAttached(Time),
-  MachineDeleting(Time),
+  SuccessorPending(Promise.SUCCESSOR),
+  SuccessorBlocked(Repair),
+  Draining(Promise.DRAIN),
+  VolumesAttached(Promise.VOLUMES),
+  MachineDeleting(Promise.MACHINE_DELETION),
 
   // control planes, MachineDeployments and MachinePools
-  Replacing(Time),
-  Scaling(Time),
+  Replacing(Promise.WORKERS),
+  Scaling(Promise.WORKERS),
   ScalingBlocked(Retry),
   AdoptionRefused(Repair),
   AddOnsFail(Retry),
@@ -68,10 +77,10 @@ public enum Cause {
   ReplacedByHand(Release),
   UpgradeDeferred(Release),
   Downgrade(Repair),
-  SnapshotBeforeUpgrade(Time),
+  SnapshotBeforeUpgrade(Promise.SNAPSHOT),
 
   // rotations, and orders from a file
-  Rotating(Time),
+  Rotating(Promise.ROTATION),
   RotationStalled(Repair),
   RotationAtRest(Release),
   OrderHeld(Release),
@@ -85,15 +94,30 @@ public enum Cause {
   PolicyPaused(Release),
   PolicyUnclear(Repair),
   RolloutStopped(Repair),
-  PreflightRunning(Time),
+  PreflightRunning(Promise.PREFLIGHT),
   PreflightFailed(Repair),
   GateClosed(Release),
   GateUnknown(Repair);
 
   private final Need need;
+  private final Promise promise;
 
   Cause(Need need) {
+    if (need == Time) {
+      throw new IllegalArgumentException("A cause that needs only time must name its Promise");
+    }
     this.need = need;
+    this.promise = null;
+  }
+
+  Cause(Promise promise) {
+    this.need = Time;
+    this.promise = promise;
+  }
+
+  /** Null unless the cause needs only time. */
+  Promise promise() {
+    return promise;
   }
 
   public Need need() {

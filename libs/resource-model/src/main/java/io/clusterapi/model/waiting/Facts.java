@@ -3,6 +3,7 @@ package io.clusterapi.model.waiting;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Groups;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -15,6 +16,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The objects of one cluster for one answer. Each is read once, when a rule first needs it. */
 final class Facts {
@@ -22,6 +24,8 @@ final class Facts {
 
   /** The most objects of one kind that an answer keeps. */
   private static final int MOST = 2_000;
+
+  private static final Set<String> SHARED = Set.of("MaintenanceWindow", "RolloutPolicy");
 
   private static final Pattern PLAIN_WORD = Pattern.compile("[A-Za-z0-9._/=@:,+-]+");
 
@@ -31,9 +35,43 @@ final class Facts {
   private final Map<String, List<ObjectNode>> listed = new HashMap<>();
   private final Set<String> unread = new TreeSet<>();
 
-  Facts(ObjectNode cluster, WaitSource source) {
+  private final Instant now;
+  private final LatestProgress progress;
+
+  Facts(ObjectNode cluster, WaitSource source, Instant now) {
     this.cluster = cluster;
     this.source = source;
+    this.now = now;
+    this.progress = new LatestProgress(now);
+  }
+
+  Instant now() {
+    return now;
+  }
+
+  LatestProgress progress() {
+    return progress;
+  }
+
+  /** The objects of this cluster that the rules have read so far, without windows and policies. */
+  Stream<ObjectNode> known() {
+    return Stream.of(
+            Stream.of(cluster),
+            found.values().stream().flatMap(Optional::stream),
+            listed.values().stream().flatMap(List::stream))
+        .flatMap(objects -> objects)
+        .filter(object -> !SHARED.contains(kind(object)));
+  }
+
+  /** The Machines that are not ready, or that leave. The times of all count as progress. */
+  List<ObjectNode> unsettledMachines() {
+    return own(
+        Groups.CLUSTER,
+        "Machine",
+        machine -> {
+          progress.note(machine);
+          return MachineWaits.isUnsettled(machine);
+        });
   }
 
   ObjectNode cluster() {
@@ -50,6 +88,11 @@ final class Facts {
 
   Optional<ObjectNode> controlPlane() {
     return follow(cluster.at("/spec/controlPlaneRef"));
+  }
+
+  /** A control plane that the cloud runs. */
+  Optional<ObjectNode> managedControlPlane() {
+    return controlPlane().filter(plane -> !plane.path("spec").has("machineTemplate"));
   }
 
   /** The control plane, the MachineDeployments and the MachinePools. */
@@ -109,8 +152,14 @@ final class Facts {
                 List.of()));
   }
 
-  /** A copy without the managed fields, which are the larger half of most objects. */
+  /**
+   * A copy without the managed fields, which are the larger half of most objects. They stay where
+   * only they tell the time of an edit.
+   */
   private static ObjectNode slim(ObjectNode object) {
+    if (isUnobserved(object)) {
+      return object;
+    }
     ObjectNode copy = object.objectNode().setAll(object);
     if (object.get("metadata") instanceof ObjectNode metadata) {
       copy.putObject("metadata").<ObjectNode>setAll(metadata).remove("managedFields");
@@ -191,6 +240,19 @@ final class Facts {
   /** When its deletion began; empty if it stays. */
   static String deleted(JsonNode object) {
     return object.path("metadata").path("deletionTimestamp").asText("");
+  }
+
+  /** Whether the object's status is older than its spec, or than the end of its pause. */
+  static boolean isUnobserved(JsonNode object) {
+    JsonNode observed = object.path("status").path("observedGeneration");
+    JsonNode metadata = object.path("metadata");
+    if (observed.isNumber() && observed.asLong() < metadata.path("generation").asLong()) {
+      return true;
+    }
+    return kind(object).equals("Cluster")
+        && !metadata.path("annotations").has(PAUSED)
+        && !object.path("spec").path("paused").asBoolean()
+        && Reported.of(object, "Paused").isTrue();
   }
 
   static boolean isDeleting(JsonNode object) {

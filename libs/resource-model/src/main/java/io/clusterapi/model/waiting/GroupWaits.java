@@ -2,6 +2,9 @@ package io.clusterapi.model.waiting;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Groups;
+import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.conditions.Reconciling;
+import io.clusterapi.model.usage.UsageMarks;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -27,9 +30,19 @@ record GroupWaits(Facts facts) {
         Wait.of(Cause.ControlPlaneLost, "The control plane is lost")
             .about(plane)
             .since(available.since());
+    LastResorts resorts = new LastResorts(facts);
+    if (!resorts.isApiServerSilent()) {
+      return wait.text("The control plane seems lost, but its API server may still answer")
+          .detail(Phrases.NO_HOST)
+          .look(
+              "Do not restore etcd yet. A real loss breaks the connection within two minutes."
+                  + " Otherwise another management plane may have replaced the Machines, and only"
+                  + " one of the two may run. To see the condition RemoteConnectionProbe",
+              Facts.kubectl("describe", facts.cluster()));
+    }
     return available.message().equals(Phrases.NO_HOST)
         ? wait.detail(Phrases.NO_HOST)
-            .then(
+            .look(
                 "Delete its Machines, so that new ones use the external etcd. To list them",
                 "kubectl get machines -n %s -l %s=%s,%s"
                     .formatted(
@@ -37,8 +50,58 @@ record GroupWaits(Facts facts) {
                         Groups.CLUSTER_NAME_LABEL,
                         Facts.word(Facts.name(facts.cluster())),
                         Groups.CONTROL_PLANE_LABEL))
-        : wait.detail(Phrases.NO_HOST + ", and etcd with them")
-            .then("Restore the newest snapshot", facts.clusterctl("snapshot restore"));
+        : resorts.offerRestore(
+            wait.detail(Phrases.NO_HOST + ", and etcd with them"),
+            "Restore the newest snapshot",
+            facts.clusterctl("snapshot restore"));
+  }
+
+  /** Such a deletion waits for the cluster's Machines, which nothing deletes. */
+  Optional<Wait> findDeletedFoundation() {
+    return Stream.concat(facts.controlPlane().stream(), facts.infrastructure().stream())
+        .filter(Facts::isDeleting)
+        .findFirst()
+        .map(this::ofDeleted);
+  }
+
+  /** A managed cluster keeps a pool that it needs. */
+  Optional<Wait> findDeletedPool() {
+    return first(
+        group ->
+            Optional.of(group)
+                .filter(any -> Facts.isDeleting(group) && canBeCanceled(group))
+                .map(this::ofDeleted));
+  }
+
+  private Wait ofDeleted(ObjectNode object) {
+    Wait wait =
+        Wait.of(
+                Cause.DeletionPending,
+                Facts.title(object) + " was deleted, but its Cluster still needs it")
+            .about(object)
+            .since(Facts.deleted(object));
+    return canBeCanceled(object)
+        ? wait.detail("The deletion proceeds as soon as no Machine needs this object")
+            .fix(
+                "To cancel the deletion",
+                Facts.kubectl("annotate", object) + " " + UsageMarks.USED_BY + "-")
+        : wait.detail("The deletion can no longer be canceled")
+            .look("To see what remains", Facts.kubectl("describe", object));
+  }
+
+  private static boolean canBeCanceled(ObjectNode deleted) {
+    return deleted.at("/metadata/annotations").has(UsageMarks.USED_BY);
+  }
+
+  /** A pool has no Machine that could report its bootstrap data. */
+  Optional<Wait> findBlockedPoolData() {
+    return first(
+        group ->
+            Facts.kind(group).equals("MachinePool")
+                    && !Reported.of(group, Reconciling.TYPE).status().equals(Conditions.FALSE)
+                ? MachineWaits.findBlockedData(
+                    group, group.at("/spec/template/spec"), Facts.title(group), facts)
+                : Optional.empty());
   }
 
   /** A problem of the control plane that keeps it from making Machines. */
@@ -55,6 +118,23 @@ record GroupWaits(Facts facts) {
                     Cause.AdoptionRefused,
                     "The control plane cannot adopt some Machines",
                     "Correct or delete the Machines named in the message"));
+  }
+
+  /** The correction passes every hold, so waiting for a hold's end would only lose time. */
+  Optional<Wait> findFailedRenewal() {
+    return facts
+        .controlPlane()
+        .filter(plane -> Reported.of(plane, ROLLING_OUT).reason().equals("RenewalFailed"))
+        .map(
+            plane ->
+                Wait.of(
+                        Cause.RenewalFailed,
+                        "The Machine that renews the control plane's certificates cannot start")
+                    .about(plane)
+                    .because(Reported.of(plane, ROLLING_OUT))
+                    .fix(
+                        "Correct the machine template, and keep the Kubernetes version",
+                        facts.editSourceOf(plane)));
   }
 
   Optional<Wait> findFailingAddOns() {
@@ -78,7 +158,7 @@ record GroupWaits(Facts facts) {
                             Wait.of(cause, text)
                                 .about(plane)
                                 .because(condition)
-                                .then(advice, Facts.kubectl("describe", plane))));
+                                .look(advice, Facts.kubectl("describe", plane))));
   }
 
   /** A rule of a group itself that keeps its Machines as they are. */
@@ -101,10 +181,10 @@ record GroupWaits(Facts facts) {
                         "The control plane cannot be downgraded to an older version")
                     .detail(
                         line.substring(0, line.indexOf(Phrases.NO_WAY_BACK)) + Phrases.NO_WAY_BACK)
-                    .then("Set the newer version again", facts.editSourceOf(plane))
-                    .then(
-                        "To roll back to the snapshot taken before the upgrade",
-                        facts.clusterctl("upgrade undo")))
+                    .fix("Set the newer version again", facts.editSourceOf(plane))
+                    .look(
+                        "To roll back to the snapshot taken before the upgrade, review this plan",
+                        facts.clusterctl("upgrade undo") + " --dry-run"))
         .or(
             () ->
                 rolling
@@ -115,7 +195,7 @@ record GroupWaits(Facts facts) {
                                     Cause.SnapshotBeforeUpgrade,
                                     "The upgrade waits for its snapshot")
                                 .detail(line)
-                                .then(
+                                .look(
                                     "If the snapshot fails, fix its SnapshotStore. To see the"
                                         + " state of both",
                                     facts.clusterctl("snapshot list"))))
@@ -131,7 +211,7 @@ record GroupWaits(Facts facts) {
                 Wait.of(Cause.ReplacedByHand, Facts.title(group) + " has the strategy OnDelete")
                     .about(group)
                     .because(rolling)
-                    .then(
+                    .look(
                         "Delete its old Machines one at a time. To list them",
                         "kubectl get machines -n %s -l %s=%s"
                             .formatted(
@@ -168,7 +248,7 @@ record GroupWaits(Facts facts) {
                         Wait.of(Cause.ScalingBlocked, Facts.title(group) + " cannot scale yet")
                             .about(group)
                             .because(scaling)
-                            .then(
+                            .look(
                                 "If this persists, fix the cause shown in the object's status",
                                 Facts.kubectl("describe", group))));
   }
@@ -196,7 +276,7 @@ record GroupWaits(Facts facts) {
                                     + " declares a newer version than the control plane")
                             .about(group)
                             .because(Reported.of(group, ROLLING_OUT))
-                            .then(
+                            .fix(
                                 "Upgrade the control plane, or lower this version",
                                 facts.editSourceOf(group))));
   }
@@ -215,7 +295,13 @@ record GroupWaits(Facts facts) {
                                 : Wait.of(Cause.Scaling, Facts.title(group) + " is scaling"))
                             .about(group)
                             .because(activity)
-                            .then(Waits.BY_ITSELF, Facts.kubectl("describe", group))));
+                            .expecting(
+                                isControlPlane(group) ? Promise.CONTROL_PLANE : Promise.WORKERS)
+                            .unattended(true, Facts.kubectl("describe", group))));
+  }
+
+  private boolean isControlPlane(ObjectNode group) {
+    return Facts.kind(group).equals(Facts.kind(facts.cluster().at("/spec/controlPlaneRef")));
   }
 
   private Optional<Wait> first(Function<ObjectNode, Optional<Wait>> rule) {

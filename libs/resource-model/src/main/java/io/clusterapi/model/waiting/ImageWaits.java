@@ -28,7 +28,7 @@ final class ImageWaits {
                 "The image %sof %s has a different Kubernetes version"
                     .formatted(image.map(name -> name + " ").orElse(""), who))
             .about(machine)
-            .then(
+            .fix(
                 "Reference a machine template with an image for " + declared,
                 facts.editSourceOf(machine));
     Reported fault = Reported.of(machine, Fault.TYPE);

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.conditions.Fault;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,20 +23,22 @@ final class MachineWaits {
   private static final Set<String> MIRRORS =
       Set.of("InfrastructureReady", "BootstrapConfigReady", Fault.TYPE, "Ready");
 
-  /** Not every cloud reports a failed boot, and kubeadm gives up sooner than this. */
-  private static final Duration JOIN_TIME = Duration.ofMinutes(20);
-
   private static final String WHO = "{machine}";
 
-  private record Entry(ObjectNode machine, Wait answer) {}
+  private static final String RESTART_KUBELET =
+      "Check its instance, and restart the kubelet there, which registers the Node again. To see"
+          + " the instance's addresses";
+  private static final String GIVE_UP = "If that does not help, delete the Machine";
+
+  private record Entry(ObjectNode machine, Optional<ObjectNode> host, Wait answer) {}
 
   private final Facts facts;
-  private final Instant now;
+  private final LastResorts resorts;
   private List<Entry> entries;
 
-  MachineWaits(Facts facts, Instant now) {
+  MachineWaits(Facts facts) {
     this.facts = facts;
-    this.now = now;
+    this.resorts = new LastResorts(facts);
   }
 
   static boolean isControlPlane(JsonNode machine) {
@@ -57,17 +58,41 @@ final class MachineWaits {
                   passing.stream().filter(one -> one.answer.cause() == wait.cause()).count() - 1;
               String who =
                   Facts.title(first.machine) + (others == 0 ? "" : " (and " + others + " more)");
-              return wait.text(wait.text().replace(WHO, who));
+              return withDeadline(wait.text(wait.text().replace(WHO, who)), first);
             });
+  }
+
+  /** A deadline never decides which Machine is named, so it changes no cause. */
+  private Wait withDeadline(Wait wait, Entry entry) {
+    // A Machine that stays for its successor has the progress of the whole cluster.
+    if (!Deadlines.isOpen(wait) || wait.cause() == Cause.SuccessorPending) {
+      return wait;
+    }
+    ObjectNode machine = entry.machine;
+    Optional<Instant> progress = facts.progress().ofMachine(machine, entry.host, facts.cluster());
+    String timeout =
+        switch (wait.cause()) {
+          case Draining -> "nodeDrainTimeoutSeconds";
+          case VolumesAttached -> "nodeVolumeDetachTimeoutSeconds";
+          default -> "";
+        };
+    // The stage ends by itself after its timeout, so the user expects it to take that long.
+    int declared = Math.max(0, machine.at("/spec/deletion").path(timeout).asInt());
+    Wait judged =
+        Deadlines.judge(wait, progress.map(time -> time.plusSeconds(declared)), facts.now());
+    return wait.cause() == Cause.Draining ? resorts.offerSkipOfDrain(judged, machine) : judged;
   }
 
   private List<Entry> entries() {
     if (entries == null) {
       entries = new ArrayList<>();
       List<ObjectNode> unsettled = readUnsettled();
-      NetworkWaits network = new NetworkWaits(facts, unsettled, now);
+      NetworkWaits network = new NetworkWaits(facts, unsettled, facts.now());
       for (ObjectNode machine : unsettled) {
-        entries.add(new Entry(machine, judge(machine, network, entries.size() < MOST_INSPECTED)));
+        boolean inspect = entries.size() < MOST_INSPECTED;
+        Optional<ObjectNode> host =
+            inspect ? facts.follow(machine.at("/spec/infrastructureRef")) : Optional.empty();
+        entries.add(new Entry(machine, host, judge(machine, host, network, inspect)));
       }
     }
     return entries;
@@ -82,14 +107,14 @@ final class MachineWaits {
         && !Facts.isDeleting(cluster)) {
       return List.of();
     }
-    return facts.own(Groups.CLUSTER, "Machine", MachineWaits::isUnsettled).stream()
+    return facts.unsettledMachines().stream()
         .sorted(
             Comparator.comparing((ObjectNode machine) -> !isControlPlane(machine))
                 .thenComparing(machine -> !hasFault(machine)))
         .toList();
   }
 
-  private static boolean isUnsettled(ObjectNode machine) {
+  static boolean isUnsettled(ObjectNode machine) {
     return !Reported.of(machine, "Ready").isTrue()
         || Facts.isDeleting(machine)
         || hasFault(machine)
@@ -100,9 +125,8 @@ final class MachineWaits {
     return Reported.of(object, Fault.TYPE).isUnmet();
   }
 
-  private Wait judge(ObjectNode machine, NetworkWaits network, boolean inspect) {
-    Optional<ObjectNode> host =
-        inspect ? facts.follow(machine.at("/spec/infrastructureRef")) : Optional.empty();
+  private Wait judge(
+      ObjectNode machine, Optional<ObjectNode> host, NetworkWaits network, boolean inspect) {
     Optional<Trouble> trouble =
         Stream.concat(
                 host.flatMap(Trouble::of).stream(),
@@ -128,7 +152,32 @@ final class MachineWaits {
         .or(() -> failure)
         .or(() -> Pauses.ofObject(machine))
         .or(() -> network.findStarting(machine, WHO))
+        .or(
+            () ->
+                inspect && Reported.of(machine, "BootstrapConfigReady").isUnmet()
+                    ? findBlockedData(machine, machine.path("spec"), WHO, facts)
+                    : Optional.empty())
         .orElseGet(() -> network.adviseOnJoin(starting(machine, host)));
+  }
+
+  /**
+   * @param spec the spec of a Machine, or that in a pool's template
+   */
+  static Optional<Wait> findBlockedData(JsonNode subject, JsonNode spec, String who, Facts facts) {
+    Optional<ObjectNode> config = facts.follow(spec.at("/bootstrap/configRef"));
+    return config
+        .flatMap(found -> Reported.unmet(found, Fault.TYPE))
+        .filter(fault -> fault.cause() == Cause.BootstrapDataBlocked)
+        .map(
+            fault ->
+                Wait.of(
+                        Cause.BootstrapDataBlocked,
+                        "The bootstrap data of " + who + " cannot be generated")
+                    .about(subject)
+                    .because(fault)
+                    .look(
+                        "Create or correct what the message names. To see the configuration",
+                        Facts.kubectl("describe", config.orElseThrow())));
   }
 
   private Optional<Wait> blockedRepair(ObjectNode machine) {
@@ -151,27 +200,29 @@ final class MachineWaits {
                 .map(limit -> wait.detail(check.sentence() + ". " + limit.sentence()));
     return blocked.map(
         found ->
-            found.then(
-                "Repair its instance, or delete the Machine", Facts.kubectl("delete", machine)));
+            resorts.offerDeletion(found, machine, "Repair its instance, or delete the Machine"));
   }
 
-  private static Optional<Wait> broken(ObjectNode machine) {
-    String delete = Facts.kubectl("delete", machine);
+  private Optional<Wait> broken(ObjectNode machine) {
+    String look = Facts.kubectl("describe", machine);
     Reported fault = Reported.of(machine, Fault.TYPE);
     Reported check = Reported.of(machine, "HealthCheckSucceeded");
     if (fault.cause() == Cause.NodeLost) {
-      return Optional.of(
+      Wait lost =
           Wait.of(Cause.NodeLost, "The Node of " + WHO + " is missing or not responding")
               .about(machine)
               .because(fault)
-              .then("Check its instance and its kubelet, or delete the Machine", delete));
+              .look(RESTART_KUBELET, look);
+      return Optional.of(resorts.offerDeletionIfLasting(lost, fault, machine, GIVE_UP));
     }
     if (check.status().equals(Conditions.FALSE)) {
-      return Optional.of(
+      Wait unhealthy =
           Wait.of(Cause.Unhealthy, WHO + " has failed its health check")
               .about(machine)
-              .because(check)
-              .then("If its owner does not replace it, delete the Machine", delete));
+              .because(check);
+      return Optional.of(
+          resorts.offerDeletion(
+              unhealthy, machine, "If its owner does not replace it, delete the Machine"));
     }
     // machine-svc also counts a host that is no longer ready after its Node has joined.
     return Optional.of(fault)
@@ -183,51 +234,58 @@ final class MachineWaits {
                     .about(machine)
                     .detail(fault.withReason())
                     .since(fault.since())
-                    .then("Repair its instance, or delete the Machine", delete));
+                    .look("Repair its instance. To see which one", look))
+        .map(wait -> resorts.offerDeletionIfLasting(wait, fault, machine, GIVE_UP));
   }
 
   private Wait starting(ObjectNode machine, Optional<ObjectNode> host) {
     Reported bootstrap = Reported.of(machine, "BootstrapConfigReady");
     Reported infrastructure = Reported.of(machine, "InfrastructureReady");
     String look = Facts.kubectl("describe", machine);
-    Wait wait;
     if (machine.path("status").has("nodeRef")) {
-      Reported node =
-          Stream.of("InfrastructureReady", "NodeReady", "NodeHealthy")
-              .flatMap(type -> Reported.unmet(machine, type).stream())
-              .findFirst()
-              .orElseGet(() -> Reported.of(machine, "Ready"));
-      return Wait.of(Cause.NodeNotReady, WHO + " waits for its Node to be ready")
-          .about(machine)
-          .because(node)
-          .then(
-              node.reason().equals("NodeNotReady")
-                  ? "If the cluster has no CNI plugin, install one. To see the Node's state"
-                  : Waits.BY_ITSELF,
-              look);
-    } else if (!bootstrap.isTrue()) {
+      return joined(machine);
+    }
+    Wait wait;
+    if (!bootstrap.isTrue()) {
       wait =
           Wait.of(Cause.BootstrapDataPending, WHO + " waits for its bootstrap data")
-              .because(bootstrap);
+              .because(bootstrap)
+              .unattended(bootstrap.isRoutine(), look);
     } else if (!infrastructure.isTrue()) {
+      Reported step = host.flatMap(Waits::findStep).orElse(infrastructure);
       wait =
           Wait.of(Cause.HostPending, WHO + " waits for its instance to start and boot")
-              .because(host.flatMap(Waits::findStep).orElse(infrastructure));
+              .because(step)
+              .unattended(step.isRoutine(), look);
     } else {
       wait =
           Wait.of(Cause.NodePending, WHO + " waits for its Node to join")
-              .because(Reported.of(machine, "NodeHealthy"));
+              .because(Reported.of(machine, "NodeHealthy"))
+              .unattended(true, look);
     }
-    boolean overdue =
-        wait.cause() == Cause.NodePending && infrastructure.beganBefore(now.minus(JOIN_TIME));
-    return wait.about(machine)
-        .since(Facts.created(machine))
-        .then(
-            overdue
-                ? "The Node should have joined by now. Read the instance's boot log, and check its"
-                    + " image and its network"
-                : Waits.BY_ITSELF,
-            look);
+    return wait.about(machine).since(Facts.created(machine));
+  }
+
+  private static Wait joined(ObjectNode machine) {
+    String look = Facts.kubectl("describe", machine);
+    Wait wait = Wait.of(Cause.NodeNotReady, WHO + " waits for its Node to be ready").about(machine);
+    Optional<Reported> unmet =
+        Stream.of("InfrastructureReady", "NodeReady", "NodeHealthy")
+            .flatMap(type -> Reported.unmet(machine, type).stream())
+            .findFirst();
+    if (unmet.isEmpty()) {
+      boolean updating = Reported.of(machine, "Updating").isTrue();
+      return wait.because(Reported.of(machine, "Ready"))
+          .expecting(isControlPlane(machine) && !updating ? Promise.COMPONENTS : Promise.READINESS)
+          .unattended(updating, look);
+    }
+    Reported node = unmet.get();
+    // Pressure on a ready Node may never end.
+    return node.reason().equals("NodeNotReady")
+        ? wait.because(node)
+            .look("If the cluster has no CNI plugin, install one. To see the Node's state", look)
+        : wait.because(node)
+            .unattended(node.isRoutine() && !node.type().equals("NodeHealthy"), look);
   }
 
   private Wait leaving(ObjectNode machine) {
@@ -241,29 +299,41 @@ final class MachineWaits {
                   deleting.reason().equals("WaitingForPreDrainHook")
                       ? "pre-drain."
                       : "pre-terminate.");
-          case SuccessorPending ->
-              Wait.of(
-                      Cause.SuccessorPending,
-                      WHO + " is kept until the control plane can safely remove it")
-                  .then(Waits.BY_ITSELF, look);
+          case SuccessorPending -> kept(machine);
           case Draining ->
               Wait.of(Cause.Draining, WHO + " waits for the Pods to leave its Node")
-                  .then(
+                  .look(
                       "If Pods remain, add capacity for them, or relax their disruption budget",
-                      look)
-                  .then(
-                      "To skip the drain and terminate the Pods",
-                      annotate(machine, "machine.cluster.x-k8s.io/exclude-node-draining=true"));
+                      look);
           case VolumesAttached ->
               Wait.of(Cause.VolumesAttached, WHO + " waits for its volumes to detach")
-                  .then("If they stay attached, check the cluster's CSI driver", look);
-          default -> deleting(machine);
+                  .look("If they stay attached, check the cluster's CSI driver", look);
+          default ->
+              deleting.isRoutine()
+                  ? deleting(machine)
+                  : StatusWaits.unexplained(machine, WHO, deleting);
         };
-    return wait.about(machine).because(deleting).since(Facts.deleted(machine));
+    return wait.cause() == Cause.Unexplained
+        ? wait
+        : wait.about(machine).because(deleting).since(Facts.deleted(machine));
+  }
+
+  /** A replacement joins only a control plane that has a member with a Node. */
+  private Wait kept(ObjectNode machine) {
+    String look = Facts.kubectl("describe", machine);
+    return Reported.of(machine, "NodeReady").cause() == Cause.NodeLost && resorts.isAlone()
+        ? Wait.of(
+                Cause.SuccessorBlocked,
+                WHO + " is deleted, but no replacement can join while its Node is lost")
+            .look(RESTART_KUBELET, look)
+        : Wait.of(
+                Cause.SuccessorPending,
+                WHO + " is kept until the control plane can safely remove it")
+            .unattended(true, look);
   }
 
   /** The control plane has a hook of its own, which it removes when etcd is safe. */
-  private static Wait hooked(ObjectNode machine, String stage) {
+  private Wait hooked(ObjectNode machine, String stage) {
     return machine
         .at("/metadata/annotations")
         .propertyStream()
@@ -272,19 +342,18 @@ final class MachineWaits {
         .findFirst()
         .map(
             hook ->
-                Wait.of(Cause.DeletionHook, "A hook is blocking the deletion of " + WHO)
-                    .then(
-                        "Wait for the owner of the hook. To continue without it",
-                        annotate(machine, hook + "-")))
+                resorts.offerSkipOfHook(
+                    Wait.of(Cause.DeletionHook, "A hook is blocking the deletion of " + WHO)
+                        .look(
+                            "Wait for the owner of the hook. To see the Machine",
+                            Facts.kubectl("describe", machine)),
+                    machine,
+                    hook))
         .orElseGet(() -> deleting(machine));
   }
 
   private static Wait deleting(ObjectNode machine) {
     return Wait.of(Cause.MachineDeleting, WHO + " is being deleted")
-        .then(Waits.BY_ITSELF, Facts.kubectl("describe", machine));
-  }
-
-  private static String annotate(ObjectNode machine, String change) {
-    return Facts.kubectl("annotate", machine) + " " + Facts.word(change);
+        .unattended(true, Facts.kubectl("describe", machine));
   }
 }

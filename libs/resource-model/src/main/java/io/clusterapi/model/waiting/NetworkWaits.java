@@ -68,7 +68,7 @@ final class NetworkWaits {
                                         .formatted(release.at("/spec/chartName").asText(), who))
                                 .about(machine)
                                 .because(ready)
-                                .then(
+                                .look(
                                     "Fix the problem described in the message. To list all charts",
                                     listReleases()))
                     .stream())
@@ -78,7 +78,7 @@ final class NetworkWaits {
   /** A Node counts as joined only when its cloud controller has named it. */
   Wait adviseOnJoin(Wait wait) {
     return wait.cause() == Cause.NodePending && !worksSomewhere && !namedPlugin().isEmpty()
-        ? wait.then(
+        ? wait.look(
             "The Node may need the cloud controller manager. To list the charts", listReleases())
         : wait;
   }
@@ -105,18 +105,18 @@ final class NetworkWaits {
     String file = Facts.word(Facts.name(facts.cluster()) + ".kubeconfig");
     String kubectl = "kubectl --kubeconfig " + file;
     Wait advised =
-        wait.then(
+        wait.look(
             "Get the cluster's kubeconfig", facts.clusterctl("get kubeconfig") + " > " + file);
     if (!Set.of("", "none").contains(namedPlugin())) {
       advised =
-          advised.then("A Helm chart installs the CNI plugin. To see its state", listReleases());
+          advised.look("A Helm chart installs the CNI plugin. To see its state", listReleases());
     } else if (!worksSomewhere) {
       advised =
-          advised.then(
+          advised.fix(
               "If the cluster has no CNI plugin, install one, such as Calico or Cilium",
               kubectl + " apply -f network-plugin.yaml");
     }
-    return advised.then(
+    return advised.look(
         "If the CNI plugin is installed but does not start, check its Pods",
         kubectl + " get pods -A -o wide");
   }

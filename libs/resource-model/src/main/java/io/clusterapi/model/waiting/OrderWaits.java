@@ -26,13 +26,15 @@ record OrderWaits(Facts facts) {
     String look = Facts.kubectl("describe", restore);
     Wait wait =
         isStalled(restore)
-            ? Wait.of(Cause.RestoreStalled, "The restore of the snapshot " + snapshot + " is stuck")
-                .then("Fix the cause, and the restore continues", look)
-                .then(
+            ? new LastResorts(facts)
+                .offerRestore(
+                    Wait.of(
+                            Cause.RestoreStalled,
+                            "The restore of the snapshot " + snapshot + " is stuck")
+                        .look("Fix the cause, and the restore continues", look),
                     "To begin another restore",
                     facts.clusterctl("snapshot restore") + " --take-over")
-            : Wait.of(Cause.Restoring, "Restoring the snapshot " + snapshot)
-                .then(Waits.BY_ITSELF, look);
+            : Wait.of(Cause.Restoring, "Restoring the snapshot " + snapshot).unattended(true, look);
     return wait.about(restore).because(state(restore)).since(Facts.created(restore));
   }
 
@@ -51,36 +53,38 @@ record OrderWaits(Facts facts) {
     if (isStalled(rotation)) {
       return Wait.of(Cause.RotationStalled, "The credential rotation is stuck in phase " + phase)
           .because(state)
-          .then("Fix the cause, and the rotation continues", look);
+          .look("Fix the cause, and the rotation continues", look);
     }
     if (state.isTrue()) {
       return Wait.of(Cause.RotationAtRest, "The credential rotation is paused after phase " + phase)
           .detail("The cluster still trusts its old credentials")
           .since(state.since())
-          .then(
+          .fix(
               "Fetch the cluster's kubeconfigs again, then continue",
               rotate + (phase.equals(CredentialRotationSpec.TRUST) ? "switch" : "retire"));
     }
     return Wait.of(Cause.Rotating, "The credential rotation is in phase " + phase)
         .because(state)
-        .then(Waits.BY_ITSELF, look);
+        .unattended(true, look);
   }
 
   Optional<Wait> findHeld() {
     return Stream.concat(open(RESTORE), open(ROTATION))
         .filter(OrderWaits::isHeld)
         .findFirst()
-        .map(
-            order ->
-                Wait.of(
-                        Cause.OrderHeld,
-                        Facts.title(order) + " was imported from a file, and is held")
-                    .about(order)
-                    .since(Facts.created(order))
-                    .then("To discard it", Facts.kubectl("delete", order))
-                    .then(
-                        "To let it run",
-                        Facts.kubectl("annotate", order) + " " + Orders.HELD + "-"));
+        .map(this::ofHeld);
+  }
+
+  private Wait ofHeld(ObjectNode order) {
+    Wait wait =
+        Wait.of(Cause.OrderHeld, Facts.title(order) + " was imported from a file, and is held")
+            .about(order)
+            .since(Facts.created(order))
+            .fix("To discard it", Facts.kubectl("delete", order));
+    String release = Facts.kubectl("annotate", order) + " " + Orders.HELD + "-";
+    return Facts.kind(order).equals(RESTORE)
+        ? new LastResorts(facts).offerRestore(wait, "To let it run", release)
+        : wait.fix("To let it run", release);
   }
 
   /** Orders outlive their Cluster, and do not concern another Cluster of the same name. */

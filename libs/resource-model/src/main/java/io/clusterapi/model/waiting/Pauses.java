@@ -5,9 +5,22 @@ import java.util.Optional;
 
 /** The waits of paused objects. */
 final class Pauses {
+  static final String HELD_CLUSTERS = "clusterctl restore --status";
+
   private Pauses() {}
 
   static Optional<Wait> ofCluster(JsonNode cluster) {
+    Reported paused = Reported.of(cluster, "Paused");
+    if (paused.cause() == Cause.HeldAfterRestore) {
+      return Optional.of(
+          Wait.of(Cause.HeldAfterRestore, "The restored management plane holds this cluster")
+              .about(cluster)
+              .detail("No service changes or repairs it, and its status is that of the backup")
+              .since(paused.since())
+              .look(
+                  "An administrator must release it. To see how it differs from the backup",
+                  HELD_CLUSTERS));
+    }
     return find(
         cluster,
         Wait.of(Cause.Paused, "Paused").detail("No service changes or repairs this cluster"));
@@ -30,6 +43,6 @@ final class Pauses {
     return Optional.of(
         wait.about(object)
             .since(paused.isTrue() ? paused.since() : "")
-            .then("To resume it", resume));
+            .fix("To resume it", resume));
   }
 }

@@ -5,11 +5,37 @@ import io.clusterapi.model.conditions.Conditions;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** One condition of any object, also in a provider's older form. Absent texts are empty. */
 record Reported(
     String type, String status, String reason, String severity, String message, String since) {
+  /** Ordinary steps whose cause depends on the object, so that the catalog names none. */
+  private static final Set<String> ROUTINE =
+      Set.of(
+          "",
+          "APIServerNotReady",
+          "Adopting",
+          "Cloning",
+          "Creating",
+          "Deleting",
+          "DeletionCompleted",
+          "InProgress",
+          "NotDeleting",
+          "NotReady",
+          "NotYetReported",
+          "ObjectDoesNotExist",
+          "Provisioning",
+          "ReadyUnknown",
+          "Updating",
+          "WaitingForBootstrapData",
+          "WaitingForClusterInfrastructure",
+          "WaitingForClusterInfrastructureReady",
+          "WaitingForEKSControlPlane",
+          "WaitingForFailureDomainStatus",
+          "WaitingForKubeconfig");
+
   static Stream<Reported> all(JsonNode object) {
     return object.at("/status/conditions").valueStream().map(Reported::read);
   }
@@ -39,6 +65,11 @@ record Reported(
 
   Cause cause() {
     return ReasonCatalog.causeOf(reason);
+  }
+
+  /** Whether the reason is known as a step that ends by itself. A new reason is not. */
+  boolean isRoutine() {
+    return cause().need() == Need.Time || ROUTINE.contains(reason);
   }
 
   boolean beganBefore(Instant time) {

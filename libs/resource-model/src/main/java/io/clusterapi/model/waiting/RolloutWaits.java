@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.operations.CertificateRenewal;
 import io.clusterapi.model.operations.MaintenanceWindow;
 import io.clusterapi.model.operations.PreflightWaiver;
 import io.clusterapi.model.operations.Progress;
@@ -18,6 +19,7 @@ import io.clusterapi.model.rollout.Rollouts;
 import io.clusterapi.model.rollout.StageMember;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,9 +40,9 @@ final class RolloutWaits {
   /** {@code NAMESPACE/NAME}; empty unless exactly one policy selects the Cluster. */
   private final String policyKey;
 
-  RolloutWaits(Facts facts, Instant now) {
+  RolloutWaits(Facts facts) {
     this.facts = facts;
-    this.now = now;
+    this.now = facts.now();
     ObjectNode own = facts.cluster().objectNode();
     for (String field : List.of("namespace", "name", "labels", "annotations")) {
       if (facts.cluster().path("metadata").hasNonNull(field)) {
@@ -111,7 +113,7 @@ final class RolloutWaits {
             condition.status().isEmpty()
                 ? "The Cluster does not have this condition"
                 : condition.withReason())
-        .then("Fix the cause. To continue without this Cluster", facts.clusterctl("rollout skip"));
+        .fix("Fix the cause. To continue without this Cluster", facts.clusterctl("rollout skip"));
   }
 
   private Optional<Wait> findUnknownGate() {
@@ -126,7 +128,7 @@ final class RolloutWaits {
                                     policyTitle() + " has a gate that cannot pass")
                                 .about(policy)
                                 .because(warning)
-                                .then("Correct spec.gates", Facts.kubectl("edit", policy))));
+                                .fix("Correct spec.gates", Facts.kubectl("edit", policy))));
   }
 
   private Wait explain(RolloutWait waiting, String held) {
@@ -139,13 +141,13 @@ final class RolloutWaits {
           Wait.of(Cause.PreflightFailed, held + " by its pre-flight checks")
               .about(facts.cluster())
               .detail(says)
-              .then("Fix the reported findings. To list them", preflight())
-              .then("To accept all findings", waiver());
+              .look("Fix the reported findings. To list them", preflight())
+              .fix("To accept all findings", waiver());
       case PreflightRunning ->
           Wait.of(Cause.PreflightRunning, held + " until its pre-flight checks have run")
               .about(facts.cluster())
               .detail(says)
-              .then(Waits.BY_ITSELF, preflight());
+              .unattended(true, preflight());
       default ->
           findStop(held)
               .or(() -> findApproval(held))
@@ -155,13 +157,71 @@ final class RolloutWaits {
     };
   }
 
+  private MaintenanceCalendar readCalendar() {
+    return MaintenanceCalendar.forCluster(
+        metadata.getLabels(),
+        facts.shared(WINDOW).stream()
+            .map(window -> Mapper.fromTree(window, MaintenanceWindow.class))
+            .toList());
+  }
+
+  /** When the pending change arrived, got its permit, or last saw its window open. */
+  Stream<String> findHoldEnds() {
+    if (rollout.change() == null) {
+      return Stream.empty();
+    }
+    Stream<String> permits =
+        policy().stream()
+            .flatMap(policy -> policy.at("/status/permits").valueStream())
+            .filter(permit -> permit.path("name").asText().equals(metadata.getName()))
+            .filter(permit -> permit.path("namespace").asText().equals(metadata.getNamespace()))
+            .map(permit -> permit.path("grantedAt").asText());
+    Stream<String> checks =
+        facts.own(Groups.OPERATIONS, "UpgradeCheck").stream()
+            .flatMap(Reported::all)
+            .map(Reported::since);
+    Stream<String> times =
+        Stream.of(member.pendingSince, member.startedAt, member.correctedAt, findOpening())
+            .filter(Objects::nonNull)
+            .map(time -> time.truncatedTo(ChronoUnit.SECONDS).toString());
+    return Stream.of(permits, checks, times).flatMap(some -> some);
+  }
+
+  /** The latest opening of the calendar within the last day; else null. */
+  private Instant findOpening() {
+    MaintenanceCalendar calendar = readCalendar();
+    Instant latest = null;
+    Optional<Instant> closing = calendar.nextClosing(now.minus(1, ChronoUnit.DAYS));
+    while (closing.isPresent()) {
+      Instant opening = calendar.nextOpening(closing.get());
+      if (opening.isAfter(now) || !opening.isAfter(closing.get())) {
+        break;
+      }
+      latest = opening;
+      closing = calendar.nextClosing(opening);
+    }
+    return latest;
+  }
+
+  /** A renewal overrides a hold, but its correction or a rotation may be the held change. */
+  private Optional<Reported> findExpiryWarning() {
+    return facts
+        .controlPlane()
+        .flatMap(plane -> Reported.unmet(plane, CertificateRenewal.CONDITION));
+  }
+
+  private String adviseOnWindow(String change) {
+    return findExpiryWarning()
+        .map(any -> "If certificates expire before then, do not wait, but " + change)
+        .orElse("Wait until then, or " + change);
+  }
+
+  private String withExpiry(String detail) {
+    return findExpiryWarning().map(warning -> detail + ". " + warning.sentence()).orElse(detail);
+  }
+
   private Optional<Wait> findCalendar(String held) {
-    MaintenanceCalendar calendar =
-        MaintenanceCalendar.forCluster(
-            metadata.getLabels(),
-            facts.shared(WINDOW).stream()
-                .map(window -> Mapper.fromTree(window, MaintenanceWindow.class))
-                .toList());
+    MaintenanceCalendar calendar = readCalendar();
     if (calendar.isOpen(now)) {
       return Optional.empty();
     }
@@ -175,20 +235,22 @@ final class RolloutWaits {
     return Optional.of(
         wait.about(reference(WINDOW, name))
             .detail(
-                "%s %s holds the replacements until %s"
-                    .formatted(WINDOW, names, calendar.nextOpening(now)))
-            .then(
-                "Wait until then, or %s for all Clusters that it selects"
-                    .formatted(freeze.isPresent() ? "end the freeze" : "add a window"),
+                withExpiry(
+                    "%s %s holds the replacements until %s"
+                        .formatted(WINDOW, names, calendar.nextOpening(now))))
+            .fix(
+                adviseOnWindow(
+                    "%s for all Clusters that it selects"
+                        .formatted(freeze.isPresent() ? "end the freeze" : "add a window")),
                 Facts.kubectl("edit", WINDOW, name, metadata.getNamespace())));
   }
 
   /** The windows are unreadable, or the moment is past. */
   private Wait unseenWindow(String held, String says) {
     return Wait.of(Cause.WindowClosed, held + " until its maintenance window opens")
-        .detail(says)
-        .then(
-            "Wait until then, or change the window. To list the windows",
+        .detail(withExpiry(says))
+        .look(
+            adviseOnWindow("change the window. To list the windows"),
             "kubectl get maintenancewindows -n " + Facts.word(metadata.getNamespace()));
   }
 
@@ -202,7 +264,7 @@ final class RolloutWaits {
       return Optional.of(
           Wait.of(Cause.Skipped, held + ", because " + policyTitle() + " skips this Cluster")
               .about(policy)
-              .then("To include the Cluster again", facts.clusterctl("rollout skip") + " --undo"));
+              .fix("To include the Cluster again", facts.clusterctl("rollout skip") + " --undo"));
     }
     if (RolloutControls.isPaused(typed(policy))) {
       return Optional.of(paused(held));
@@ -219,21 +281,21 @@ final class RolloutWaits {
             .about(policy);
     JsonNode problem = policy.at("/status/problems/0");
     if (problem.isMissingNode()) {
-      return wait.then(
+      return wait.fix(
           "Correct the policy, or the labels of its Clusters", Facts.kubectl("edit", policy));
     }
     String culprit =
         Facts.word(problem.path("name").asText())
             + " -n "
             + Facts.word(problem.path("namespace").asText());
-    return wait.then("See what is blocking that Cluster", "clusterctl describe cluster " + culprit)
-        .then("To continue without it", "clusterctl rollout skip " + culprit);
+    return wait.look("See what is blocking that Cluster", "clusterctl describe cluster " + culprit)
+        .fix("To continue without it", "clusterctl rollout skip " + culprit);
   }
 
   private Wait paused(String held) {
     return Wait.of(Cause.PolicyPaused, held + ", because " + policyTitle() + " is paused")
         .about(reference(POLICY, policyName()))
-        .then("To resume the rollout", onPolicy("clusterctl rollout resume", "policy/"));
+        .fix("To resume the rollout", onPolicy("clusterctl rollout resume", "policy/"));
   }
 
   private Optional<Wait> findApproval(String held) {
@@ -243,7 +305,7 @@ final class RolloutWaits {
         .map(
             any ->
                 approval(held)
-                    .then(
+                    .fix(
                         "To approve all changes that wait in this stage",
                         approve(
                             " --change " + Facts.word(stage.path("changeToApprove").asText()))));
@@ -251,14 +313,14 @@ final class RolloutWaits {
 
   private Optional<Wait> forecastStage(String held) {
     if (stage("/spec/stages").path("approval").asText().equals(Rollouts.MANUAL)) {
-      return Optional.of(approval(held).then("Approve the change once it is pending", approve("")));
+      return Optional.of(approval(held).fix("Approve the change once it is pending", approve("")));
     }
     return policyKey.isEmpty()
         ? Optional.empty()
         : Optional.of(
             Wait.of(Cause.Turn, held + " until its turn in " + stageTitle())
                 .about(reference(POLICY, policyName()))
-                .then("See the stages", onPolicy("clusterctl rollout status", "")));
+                .look("See the stages", onPolicy("clusterctl rollout status", "")));
   }
 
   private Wait approval(String held) {
@@ -283,7 +345,7 @@ final class RolloutWaits {
     return Wait.of(Cause.Turn, held + " until its turn")
         .about(reference(POLICY, policyName()))
         .detail(ahead.isEmpty() ? says : says + ". The rollout is at " + ahead)
-        .then("To release it ahead of the earlier stages", facts.clusterctl("rollout release"));
+        .fix("To release it ahead of the earlier stages", facts.clusterctl("rollout release"));
   }
 
   private Wait unclear(String held) {
@@ -291,7 +353,7 @@ final class RolloutWaits {
             Cause.PolicyUnclear,
             held + ", because the Cluster's RolloutPolicy cannot be determined")
         .about(facts.cluster())
-        .then(
+        .look(
             "Correct the policies, or the Cluster's labels and annotations. To list the policies",
             "kubectl get rolloutpolicies -n " + Facts.word(metadata.getNamespace()));
   }

@@ -91,12 +91,12 @@ record Trouble(Cause cause, JsonNode object, Reported condition) {
   Wait toWait(JsonNode subject, String who, Facts facts) {
     String look = Facts.kubectl("describe", object);
     boolean machine = Facts.kind(subject).equals("Machine");
-    String replace = machine ? Facts.kubectl("delete", subject) : look;
+    LastResorts resorts = new LastResorts(facts);
     Wait wait =
         switch (cause) {
           case CredentialsRefused ->
               Wait.of(cause, "The provider has no working credentials for " + who)
-                  .then(
+                  .look(
                       "Correct the credentials or their permissions. To see which identity is in"
                           + " use",
                       facts
@@ -108,78 +108,88 @@ record Trouble(Cause cause, JsonNode object, Reported condition) {
                       cause,
                       "The provider is using a cloud account that does not contain the resources of "
                           + who)
-                  .then(
+                  .look(
                       "Correct the credentials or the endpoint. The machines may still be running,"
                           + " so do not restore or replace them. To see which identity is in use",
                       look);
           case QuotaExceeded ->
               Wait.of(cause, "A cloud quota is blocking " + who)
-                  .then(
+                  .look(
                       "Raise the quota, or free some of it. The provider retries automatically",
                       look);
           case NoCapacity ->
               Wait.of(cause, "There is no capacity for " + who)
-                  .then(
+                  .fix(
                       "Wait for capacity, or choose another machine type, failure domain or pool",
                       facts.editSourceOf(subject));
           case RequestRefused ->
               Wait.of(cause, "The provider cannot create " + who + " as specified")
-                  .then(
+                  .fix(
                       machine
                           ? "Copy the machine template, correct the copy, and reference the copy"
                           : "Correct the field named in the message",
                       facts.editSourceOf(subject));
           case BootstrapFailed ->
               adviseOnBootstrap(
-                  Wait.of(cause, "The bootstrap of " + who + " has failed"),
-                  subject,
-                  replace,
-                  facts);
-          case HostStopped ->
-              Wait.of(cause, "The instance of " + who + " is stopped")
-                  .then("Start the instance in the cloud, or delete the Machine", replace);
+                  Wait.of(cause, "The bootstrap of " + who + " has failed"), subject, facts);
+          case HostStopped -> {
+            Wait stopped =
+                Wait.of(cause, "The instance of " + who + " is stopped")
+                    .look("Start the instance in the cloud. To see which one", look);
+            yield machine
+                ? resorts.offerDeletionIfLasting(
+                    stopped, condition, subject, "If it cannot be started, delete the Machine")
+                : stopped;
+          }
           case HostGone ->
               machine
-                  ? Wait.of(cause, "The instance of " + who + " is gone")
-                      .then("To have it replaced, delete the Machine", replace)
+                  ? resorts.offerDeletion(
+                      Wait.of(cause, "The instance of " + who + " is gone"),
+                      subject,
+                      "To have it replaced, delete the Machine")
                   : Wait.of(cause, "A cloud resource of " + who + " is gone")
-                      .then("To see which one", look);
+                      .look("To see which one", look);
           case KindNotServed ->
               Wait.of(cause, "No provider serves a kind that " + who + " references")
-                  .then(
-                      "Run that provider, or reference another kind", facts.editSourceOf(subject));
+                  .fix("Run that provider, or reference another kind", facts.editSourceOf(subject));
           case ObjectMissing ->
               Wait.of(cause, who + " needs an object that does not exist")
-                  .then("Create that object, or reference another", facts.editSourceOf(subject));
+                  .fix("Create that object, or reference another", facts.editSourceOf(subject));
           case PlanningFails ->
               Wait.of(cause, "A controller fails to reconcile " + who)
-                  .then("Read the log of the service that owns this object", look);
+                  .look("Read the log of the service that owns this object", look);
           case CloudCallFails ->
               Wait.of(cause, "The provider is retrying a failed call for " + who)
-                  .then("If this persists, fix the cause shown in the object's status", look);
+                  .look("If this persists, fix the cause shown in the object's status", look);
           default ->
               Wait.of(cause, "The provider reports a failure of " + who)
-                  .then("Fix the cause shown in the object's status", look);
+                  .look("Fix the cause shown in the object's status", look);
         };
     return wait.about(subject).detail(condition.withReason()).since(condition.since());
   }
 
   /** kubeadm blames the kubelet when an API server cannot start. */
-  private static Wait adviseOnBootstrap(Wait wait, JsonNode subject, String replace, Facts facts) {
+  private static Wait adviseOnBootstrap(Wait wait, JsonNode subject, Facts facts) {
+    if (!Facts.kind(subject).equals("Machine")) {
+      return wait.look("Correct the step that failed", Facts.kubectl("describe", subject));
+    }
+    LastResorts resorts = new LastResorts(facts);
     if (!MachineWaits.isControlPlane(subject)) {
-      return wait.then("Correct the step that failed, then delete the Machine", replace);
+      return resorts.offerDeletion(
+          wait, subject, "Correct the step that failed, then delete the Machine");
     }
     Wait advised =
-        wait.then(
+        resorts.offerDeletion(
+            wait,
+            subject,
             "If kubeadm has timed out, read the API server's log in /var/log/pods on the instance."
                 + " Correct the cause, then delete the Machine. Do not delete the instance"
-                + " directly: it may be an etcd member",
-            replace);
+                + " directly: it may be an etcd member");
     String running =
         facts.controlPlane().map(plane -> plane.at("/status/version").asText()).orElse("");
     return running.isEmpty() || running.equals(subject.at("/spec/version").asText())
         ? advised
-        : advised.then(
+        : advised.look(
             "To roll back the upgrade instead, review this plan",
             facts.clusterctl("upgrade undo") + " --dry-run");
   }

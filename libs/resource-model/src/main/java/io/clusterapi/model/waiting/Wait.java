@@ -1,7 +1,9 @@
 package io.clusterapi.model.waiting;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -19,6 +21,16 @@ import java.util.stream.Stream;
  * @param unread the kinds that could not be read. The true cause may be among them.
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
+@JsonPropertyOrder({
+  "cause",
+  "text",
+  "detail",
+  "object",
+  "since",
+  "deadline",
+  "overdue",
+  "responsible"
+})
 public record Wait(
     Cause cause,
     String text,
@@ -27,14 +39,15 @@ public record Wait(
     String since,
     List<Step> next,
     Wait hold,
-    List<String> unread) {
+    List<String> unread,
+    @JsonIgnore Outlook outlook) {
   private static final int LONGEST_TEXT = 800;
   private static final Pattern GAPS = Pattern.compile("[\\s\\p{Cc}\\p{Cf}]+");
 
   /**
    * @param command can be pasted into a shell
    */
-  public record Step(String text, String command) {
+  public record Step(String text, String command, Effect effect) {
     public Step {
       text = clean(text);
       command = clean(command);
@@ -51,17 +64,37 @@ public record Wait(
   }
 
   static Wait of(Cause cause, String text) {
-    return new Wait(cause, text, "", "", "", List.of(), null, List.of());
+    return new Wait(
+        cause, text, "", "", "", List.of(), null, List.of(), Outlook.of(cause.promise()));
+  }
+
+  /** An overdue wait keeps its cause, but needs a repair. */
+  @JsonProperty
+  public Need need() {
+    return overdue() ? Need.Repair : cause.need();
+  }
+
+  /** When the next progress is due, in RFC 3339. Empty unless the cause needs only time. */
+  @JsonProperty
+  public String deadline() {
+    return outlook.deadline();
   }
 
   @JsonProperty
-  public Need need() {
-    return cause.need();
+  @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+  public boolean overdue() {
+    return outlook.overdue();
+  }
+
+  /** Who must make that progress. Empty without a deadline. */
+  @JsonProperty
+  public String responsible() {
+    return deadline().isEmpty() ? "" : outlook.promise().responsible();
   }
 
   Wait about(JsonNode subject) {
     String key = Facts.kind(subject) + "/" + Facts.name(subject);
-    return new Wait(cause, text, detail, key, since, next, hold, unread);
+    return new Wait(cause, text, detail, key, since, next, hold, unread, outlook);
   }
 
   /** Takes the explanation and the time from a condition. */
@@ -70,24 +103,60 @@ public record Wait(
   }
 
   Wait text(String sentence) {
-    return new Wait(cause, sentence, detail, object, since, next, hold, unread);
+    return new Wait(cause, sentence, detail, object, since, next, hold, unread, outlook);
   }
 
   Wait detail(String explanation) {
-    return new Wait(cause, text, explanation, object, since, next, hold, unread);
+    return new Wait(cause, text, explanation, object, since, next, hold, unread, outlook);
   }
 
   Wait since(String time) {
-    return new Wait(cause, text, detail, object, time, next, hold, unread);
+    return new Wait(cause, text, detail, object, time, next, hold, unread, outlook);
   }
 
-  Wait then(String advice, String command) {
-    List<Step> more = Stream.concat(next.stream(), Stream.of(new Step(advice, command))).toList();
-    return new Wait(cause, text, detail, object, since, more, hold, unread);
+  Wait look(String advice, String command) {
+    return step(Effect.Look, advice, command);
+  }
+
+  Wait fix(String advice, String command) {
+    return step(Effect.Fix, advice, command);
+  }
+
+  /** Only {@link LastResorts} adds a step that destroys. */
+  Wait step(Effect effect, String advice, String command) {
+    return withSteps(next.stream(), Stream.of(new Step(advice, command, effect)));
+  }
+
+  Wait lookFirst(String advice, String command) {
+    return withSteps(Stream.of(new Step(advice, command, Effect.Look)), next.stream());
+  }
+
+  private Wait withSteps(Stream<Step> first, Stream<Step> last) {
+    List<Step> steps = Stream.concat(first, last).toList();
+    return new Wait(cause, text, detail, object, since, steps, hold, unread, outlook);
+  }
+
+  /**
+   * Leaves the first step to {@link Deadlines}.
+   *
+   * @param routine whether the rule knows that the work goes on by itself
+   * @param command shows the details
+   */
+  Wait unattended(boolean routine, String command) {
+    return with(new Outlook(outlook.promise(), command, routine, "", false));
+  }
+
+  /** Replaces the promise of the cause. */
+  Wait expecting(Promise promise) {
+    return with(new Outlook(promise, outlook.command(), outlook.routine(), "", false));
+  }
+
+  Wait with(Outlook other) {
+    return new Wait(cause, text, detail, object, since, next, hold, unread, other);
   }
 
   Wait with(Wait otherHold, List<String> unreadKinds) {
-    return new Wait(cause, text, detail, object, since, next, otherHold, unreadKinds);
+    return new Wait(cause, text, detail, object, since, next, otherHold, unreadKinds, outlook);
   }
 
   /** Each step that builds a Wait cleans all its texts again, for each of thousands of Machines. */

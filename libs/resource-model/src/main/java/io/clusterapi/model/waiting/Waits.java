@@ -4,9 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.ManagedService;
-import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.conditions.Fault;
-import io.clusterapi.model.conditions.Reconciling;
 import io.clusterapi.model.conditions.Referenced;
 import io.clusterapi.model.operations.CertificateRenewal;
 import java.time.Instant;
@@ -22,13 +20,14 @@ import java.util.stream.Stream;
  * and one problem causes others. The order of the rules leads to the first cause.
  */
 public final class Waits {
-  static final String BY_ITSELF = "No action is needed. If it takes too long, check the details";
-
   /** The usual state of these conditions is False. */
   private static final Set<String> ACTIVITIES =
       Set.of("Paused", "Deleting", "RollingOut", "ScalingUp", "ScalingDown", "Updating");
 
-  private static final String TOPOLOGY = "TopologyReconciled";
+  static final String TOPOLOGY = "TopologyReconciled";
+
+  private static final Set<String> TOPOLOGY_STEPS =
+      Set.of("ClusterCreating", "ClusterUpgrading", "RolloutHeld", "Paused");
 
   private final Facts facts;
   private final ObjectNode cluster;
@@ -36,14 +35,16 @@ public final class Waits {
   private final GroupWaits groups;
   private final OrderWaits orders;
   private final RolloutWaits rollouts;
+  private final StatusWaits status;
 
   private Waits(ObjectNode cluster, WaitSource source, Instant now) {
-    this.facts = new Facts(cluster, source);
+    this.facts = new Facts(cluster, source, now);
     this.cluster = cluster;
-    this.machines = new MachineWaits(facts, now);
+    this.machines = new MachineWaits(facts);
     this.groups = new GroupWaits(facts);
     this.orders = new OrderWaits(facts);
-    this.rollouts = new RolloutWaits(facts, now);
+    this.rollouts = new RolloutWaits(facts);
+    this.status = new StatusWaits(facts);
   }
 
   /** The answer for a Cluster. */
@@ -58,17 +59,19 @@ public final class Waits {
    */
   public static List<Wait> forecast(
       String change, ObjectNode cluster, WaitSource source, Instant now) {
-    return new RolloutWaits(new Facts(cluster, source), now).forecast(change);
+    return new RolloutWaits(new Facts(cluster, source, now)).forecast(change);
   }
 
   private Wait find() {
     if (Facts.isDeleting(cluster)) {
-      return Pauses.ofCluster(cluster).orElseGet(this::ofDeletion).with(null, facts.unread());
+      return withDeadline(Pauses.ofCluster(cluster).orElseGet(this::ofDeletion))
+          .with(null, facts.unread());
     }
     Optional<Wait> hold = first(rollouts::findHold, groups::findHold, this::findTopologyHold);
     Wait wait =
         first(
                 this::findPause,
+                groups::findDeletedFoundation,
                 this::findAccountMismatch,
                 () -> orders.findRestore().map(this::ofRestore),
                 groups::findLoss,
@@ -79,7 +82,18 @@ public final class Waits {
                 this::findRest)
             .orElseGet(
                 () -> Wait.of(Cause.None, "Waiting for nothing: the cluster matches its spec"));
-    return wait.with(hold.filter(other -> !other.equals(wait)).orElse(null), facts.unread());
+    Optional<Wait> other = hold.filter(found -> !found.equals(wait)).map(this::withDeadline);
+    return withDeadline(wait).with(other.orElse(null), facts.unread());
+  }
+
+  /** The wait of a Machine has a deadline already. All others share the cluster's progress. */
+  private Wait withDeadline(Wait wait) {
+    if (!Deadlines.isOpen(wait)) {
+      return wait;
+    }
+    facts.unsettledMachines();
+    Stream<String> holdEnds = rollouts.findHoldEnds();
+    return Deadlines.judge(wait, facts.progress().ofCluster(facts.known(), holdEnds), facts.now());
   }
 
   /** A pause lets certificates expire, and resuming alone would not bring that cluster back. */
@@ -104,7 +118,7 @@ public final class Waits {
                     .map(probe -> expired.about(cluster).because(probe)))
         .map(
             wait ->
-                wait.then(
+                wait.look(
                     "Keep the Machines, which hold the data, and follow \"Recover an expired"
                         + " cluster\" in docs/guide/certificates.md. To list the expiration dates",
                     "clusterctl get certificates -n " + Facts.word(Facts.namespace(cluster))));
@@ -133,7 +147,7 @@ public final class Waits {
                             .filter(step -> !step.message().isEmpty())
                             .orElse(deleting))
                     .since(Facts.deleted(cluster))
-                    .then(BY_ITSELF, facts.clusterctl("describe cluster")));
+                    .unattended(deleting.isRoutine(), facts.clusterctl("describe cluster")));
   }
 
   /** The control plane is down on purpose. Only a failure of the restore's own Machine counts. */
@@ -151,17 +165,22 @@ public final class Waits {
   private Optional<Wait> findFailure() {
     return first(
         () -> findPlanningFailure(cluster).map(trouble -> trouble.toWait(facts)),
+        status::findUnpublished,
         this::findTopologyFailure,
         this::findUnserved,
         () -> findCloudTrouble().filter(Trouble::lasts).map(trouble -> trouble.toWait(facts)),
         this::findCloudWork,
         groups::findUnfit,
         () -> machines.find((one, need) -> need == Need.Repair && MachineWaits.isControlPlane(one)),
-        this::findSilence,
+        () -> findSilence().map(silence -> status.findIneffectiveEdit().orElse(silence)),
         () -> machines.find((machine, need) -> need == Need.Repair),
+        groups::findFailedRenewal,
         () -> findAttachedTrouble().map(trouble -> trouble.toWait(facts)),
         () -> groups.findTrouble().map(trouble -> trouble.toWait(facts)),
-        () -> orders.findRotation().filter(wait -> wait.need() == Need.Repair));
+        groups::findBlockedPoolData,
+        () -> orders.findRotation().filter(wait -> wait.need() == Need.Repair),
+        groups::findDeletedPool,
+        status::findIneffectiveEdit);
   }
 
   /** A Machine that stays for its successor is an echo of that successor. */
@@ -184,25 +203,11 @@ public final class Waits {
         groups::findActivity,
         () -> orders.findRotation().filter(wait -> wait.need() == Need.Time),
         this::findTopologyStep,
-        this::findUnavailable,
+        status::findUnavailable,
         rollouts::findGate,
         orders::findRotation,
         orders::findHeld,
-        this::findUnfinished);
-  }
-
-  /** Only the condition Reconciling says that a cluster is as declared. */
-  private Optional<Wait> findUnfinished() {
-    return Optional.of(Reported.of(cluster, Reconciling.TYPE))
-        .filter(sum -> !sum.status().isEmpty() && !sum.status().equals(Conditions.FALSE))
-        .map(
-            sum ->
-                Wait.of(Cause.Replacing, "The cluster differs from its spec")
-                    .about(cluster)
-                    .because(sum)
-                    .then(
-                        "If this persists, read its conditions",
-                        Facts.kubectl("describe", cluster)));
+        status::findUnfinished);
   }
 
   private Optional<Wait> findTopologyFailure() {
@@ -215,13 +220,13 @@ public final class Waits {
           case ClassNotReady ->
               Optional.of(
                   Wait.of(Cause.ClassNotReady, "The cluster waits for ClusterClass " + name)
-                      .then(
+                      .look(
                           "Create or correct the class, or reference another",
                           Facts.kubectl("describe", "ClusterClass", name, namespace)));
           case TopologyFailed ->
               Optional.of(
                   Wait.of(Cause.TopologyFailed, "ClusterClass " + name + " cannot be applied")
-                      .then(
+                      .fix(
                           "Correct the variable, the patch or the extension named in the message",
                           Facts.kubectl("edit", cluster)));
           default -> Optional.empty();
@@ -236,7 +241,7 @@ public final class Waits {
           Wait.of(Cause.UpgradeDeferred, "The upgrade of some workers is deferred")
               .about(cluster)
               .because(topology)
-              .then(
+              .fix(
                   "Remove the annotation defer-upgrade or hold-upgrade-sequence from the workers",
                   Facts.kubectl("edit", cluster)));
     }
@@ -250,7 +255,7 @@ public final class Waits {
     return Wait.of(Cause.ExtensionHook, "A lifecycle hook is blocking the cluster")
         .about(cluster)
         .because(condition)
-        .then(
+        .look(
             "Do what the hook's extension or annotation requires. To see the hook",
             Facts.kubectl("describe", cluster));
   }
@@ -259,10 +264,14 @@ public final class Waits {
     return Reported.unmet(cluster, TOPOLOGY)
         .map(
             step ->
-                Wait.of(Cause.Replacing, "The cluster waits for the next step of its topology")
-                    .about(cluster)
-                    .because(step)
-                    .then(BY_ITSELF, Facts.kubectl("describe", cluster)));
+                TOPOLOGY_STEPS.contains(step.reason())
+                    ? Wait.of(
+                            Cause.Replacing, "The cluster waits for the next step of its topology")
+                        .about(cluster)
+                        .because(step)
+                        .expecting(Promise.TOPOLOGY)
+                        .unattended(true, Facts.kubectl("describe", cluster))
+                    : StatusWaits.unexplained(cluster, Facts.title(cluster), step));
   }
 
   private Optional<Wait> findUnserved() {
@@ -278,16 +287,14 @@ public final class Waits {
         .map(trouble -> trouble.toWait(facts));
   }
 
-  /** A failure of the infrastructure, or of a control plane that the cloud runs. */
+  /**
+   * A failure of the infrastructure, or of a control plane that the cloud runs. Kubeadm's control
+   * plane reports failed inspections all the time that its machines start.
+   */
   private Optional<Trouble> findCloudTrouble() {
-    return Stream.concat(facts.infrastructure().stream(), findManagedControlPlane().stream())
+    return Stream.concat(facts.infrastructure().stream(), facts.managedControlPlane().stream())
         .flatMap(object -> Trouble.of(object).stream())
         .min(Trouble.WORST_FIRST);
-  }
-
-  // Kubeadm's control plane reports failed inspections all the time that its machines start.
-  private Optional<ObjectNode> findManagedControlPlane() {
-    return facts.controlPlane().filter(plane -> !plane.path("spec").has("machineTemplate"));
   }
 
   private Optional<Wait> findCloudWork() {
@@ -302,7 +309,7 @@ public final class Waits {
       return missing.map(found -> new Trouble(Cause.ObjectMissing, cluster, found).toWait(facts));
     }
     Optional<ObjectNode> managed =
-        findManagedControlPlane().filter(plane -> Reported.of(plane, "Ready").isUnmet());
+        facts.managedControlPlane().filter(plane -> Reported.of(plane, "Ready").isUnmet());
     if (infrastructure.isEmpty() && managed.isEmpty()) {
       return Optional.empty();
     }
@@ -311,15 +318,20 @@ public final class Waits {
     return findCloudTrouble()
         .map(trouble -> trouble.toWait(facts))
         .or(() -> Pauses.ofObject(object))
-        .or(
-            () ->
-                step.or(() -> infrastructure)
-                    .map(
-                        found ->
-                            Wait.of(Cause.CloudAtWork, Facts.title(object) + " waits for the cloud")
-                                .about(object)
-                                .because(found)
-                                .then(BY_ITSELF, Facts.kubectl("describe", object))));
+        .or(() -> step.or(() -> infrastructure).map(found -> ofCloudStep(object, found)));
+  }
+
+  /** Other providers have reasons of their own, so only one of ours can prove to be no step. */
+  private Wait ofCloudStep(ObjectNode object, Reported step) {
+    if (!step.isRoutine()
+        && ReasonCatalog.find(step.reason()).isPresent()
+        && Reported.of(cluster, "ControlPlaneInitialized").isTrue()) {
+      return StatusWaits.unexplained(object, Facts.title(object), step);
+    }
+    return Wait.of(Cause.CloudAtWork, Facts.title(object) + " waits for the cloud")
+        .about(object)
+        .because(step)
+        .unattended(step.isRoutine(), Facts.kubectl("describe", object));
   }
 
   /** Address claims and attached kinds name their cluster, but no reference leads to them. */
@@ -345,23 +357,9 @@ public final class Waits {
                 Wait.of(Cause.ApiServerSilent, "The cluster's API server does not answer")
                     .about(cluster)
                     .because(probe)
-                    .then(
+                    .look(
                         "Check the control-plane instances, their load balancer and the network",
-                        facts.clusterctl("describe cluster") + " --echo")
-                    .then(
-                        "If etcd has permanently lost its quorum",
-                        facts.clusterctl("snapshot restore")));
-  }
-
-  private Optional<Wait> findUnavailable() {
-    return Optional.of(Reported.of(cluster, "Available"))
-        .filter(available -> !available.isTrue())
-        .map(
-            available ->
-                Wait.of(Cause.Unavailable, "The cluster is not available yet")
-                    .about(cluster)
-                    .because(available)
-                    .then(BY_ITSELF, Facts.kubectl("describe", cluster)));
+                        facts.clusterctl("describe cluster") + " --echo"));
   }
 
   /** A new Cluster has the same reason in other conditions, until machine-svc has reported. */

@@ -3,9 +3,11 @@ package io.clusterapi.controlplane.planning.bootstrap;
 import io.clusterapi.controlplane.planning.cluster.ControlPlaneReason;
 import io.clusterapi.model.bootstrap.KubeadmConfig;
 import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.conditions.Fault;
 import io.clusterapi.model.conditions.Summary;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
+import java.util.Optional;
 
 /** Conditions of a KubeadmConfig, with upstream's types and reasons. */
 final class BootstrapConditions {
@@ -40,6 +42,14 @@ final class BootstrapConditions {
     updateReady();
   }
 
+  /** Upstream's reasons are the same as for a wait, so {@link Fault} tells the two apart. */
+  void setBlocked(String message) {
+    set(
+        Conditions.of(
+            "DataSecretAvailable", false, ControlPlaneReason.NotAvailable.name(), message));
+    updateReady(Optional.of(Fault.of("BootstrapInputInvalid", message)));
+  }
+
   void setWaiting(String message) {
     set(
         Conditions.of(
@@ -53,6 +63,12 @@ final class BootstrapConditions {
   }
 
   private void updateReady() {
+    updateReady(Optional.empty());
+  }
+
+  private void updateReady(Optional<Condition> fault) {
+    config.getStatus().conditions =
+        Fault.set(config.getStatus().conditions, fault, config.getMetadata().getGeneration(), now);
     set(Conditions.of("Paused", false, ControlPlaneReason.NotPaused.name(), ""));
     set(
         Summary.of("DataSecretAvailable", "CertificatesAvailable")

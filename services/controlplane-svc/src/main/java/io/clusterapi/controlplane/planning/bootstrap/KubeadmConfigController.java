@@ -317,7 +317,7 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
     BootstrapConditions conditions = scope.conditions();
     Optional<Secret> existing = snapshot.sharedNamed(Secret.class, name);
     if (existing.isPresent() && !Metadata.isControlledBy(existing.get(), config)) {
-      conditions.setWaiting(
+      conditions.setBlocked(
           "Secret "
               + name
               + " exists and does not belong to this KubeadmConfig; delete or rename it");
@@ -351,7 +351,7 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
             case JOIN_WORKER -> BootstrapData.joinWorker(input, discovery);
           };
     } catch (BootstrapException | PkiException e) {
-      conditions.setWaiting(e.getMessage());
+      conditions.setBlocked(e.getMessage());
       return;
     }
     Secret secret =
