@@ -114,6 +114,11 @@ final class ControlPlaneHealth {
     if (restore != null) {
       return "EtcdRestore " + restore + " is replacing the control plane";
     }
+    if (scope.stackedEtcd() && scope.connected()) {
+      return Phrases.NO_HOST
+          + ", but the API server still answers. If this persists, check whether another"
+          + " management plane manages this cluster";
+    }
     return scope.stackedEtcd()
         ? "%s, and etcd with them. Restore a snapshot: clusterctl snapshot restore %s -n %s"
             .formatted(Phrases.NO_HOST, scope.cluster().name(), scope.cluster().namespace())

@@ -134,7 +134,9 @@ public final class HeldMachines {
     EtcdObservation etcd = scope.memory().etcd();
     if (!scope.connected() || !votes(machine, scope) || (etcd != null && !etcd.quorate())) {
       return " No Machine can join while the control plane is down. Repair its instances"
-          + (scope.stackedEtcd() ? ", restore a snapshot with an EtcdRestore," : "")
+          + (scope.stackedEtcd() && !scope.connected()
+              ? ", restore a snapshot with an EtcdRestore,"
+              : "")
           + " or delete the Cluster. To give up this Machine and its data, remove its annotation "
           + Labels.KCP_HOOK;
     }

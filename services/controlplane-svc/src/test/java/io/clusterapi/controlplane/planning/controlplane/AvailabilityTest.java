@@ -9,6 +9,7 @@ import io.clusterapi.events.ConditionStatus;
 import io.clusterapi.events.ControlPlaneMachinesObserved;
 import io.clusterapi.events.NodeObserved;
 import io.clusterapi.events.ReportedCondition;
+import io.clusterapi.events.WorkloadObserved;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.planning.FixedPoint;
 import java.util.List;
@@ -181,6 +182,12 @@ class AvailabilityTest {
       assertThat(Conditions.get(cluster.controlPlane().getStatus().conditions, type))
           .hasValueSatisfying(found -> assertThat(found.getStatus()).as(type).isEqualTo("False"));
     }
+    assertThat(message(cluster, "Available")).contains("still answers").doesNotContain("restore");
+
+    WorkloadObserved link = cluster.table.views(WorkloadObserved.class).get(0);
+    cluster.table.see(
+        "Cluster", "c1", WorkloadObserved.newBuilder(link).setConnected(false).build());
+    cluster.table.settle();
     assertThat(message(cluster, "Available")).contains("clusterctl snapshot restore c1 -n default");
   }
 

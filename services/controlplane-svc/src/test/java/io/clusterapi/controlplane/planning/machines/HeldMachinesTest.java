@@ -110,7 +110,10 @@ class HeldMachinesTest {
     cluster.dead.add(old.get(0));
     delete(old.get(0));
     cluster.play();
-    assertThat(hold(0)).contains("Repair its instances", "EtcdRestore", Labels.KCP_HOOK);
+    assertThat(hold(0))
+        .as("while the API server answers")
+        .contains("Repair its instances", Labels.KCP_HOOK)
+        .doesNotContain("EtcdRestore");
     assertThat(cluster.machines).containsOnlyKeys(old);
 
     cluster.dead.clear();
@@ -129,7 +132,7 @@ class HeldMachinesTest {
         "Cluster", "c1", WorkloadObserved.newBuilder(link).setConnected(false).build());
     delete(old.get(0));
     cluster.play();
-    assertThat(hold(0)).contains("remove its annotation " + Labels.KCP_HOOK);
+    assertThat(hold(0)).contains("EtcdRestore", "remove its annotation " + Labels.KCP_HOOK);
 
     cluster.machines.get(old.get(0)).annotations.remove(Labels.KCP_HOOK);
     cluster.play();
