@@ -230,6 +230,17 @@ spec:
         summary: "Cluster {{ $labels.cluster_namespace }}/{{ $labels.cluster_name }} has been waiting for an hour (cause: {{ $labels.cause }})."
         description: "Run 'clusterctl describe cluster {{ $labels.cluster_name }} -n {{ $labels.cluster_namespace }}' to see what it is waiting for."
         runbook: "docs/guide/runbooks.md#capiclusterstuck"
+    - alert: CapiClusterOverdue
+      expr: |-
+        max by (cluster_namespace, cluster_name, cause) (
+          capi_cluster_overdue
+          or (max_over_time(capi_cluster_overdue[10m]) unless on () capi_clusters))
+      for: 11m
+      labels: {severity: warning}
+      annotations:
+        summary: "Cluster {{ $labels.cluster_namespace }}/{{ $labels.cluster_name }} has stopped making progress (cause: {{ $labels.cause }})."
+        description: "Run 'clusterctl describe cluster {{ $labels.cluster_name }} -n {{ $labels.cluster_namespace }}' to see what is overdue."
+        runbook: "docs/guide/runbooks.md#capiclusteroverdue"
     - alert: CapiClustersNotCounted
       expr: absent(capi_clusters)
       for: 30m

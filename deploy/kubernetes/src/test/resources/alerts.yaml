@@ -264,6 +264,19 @@ CapiClusterStuck:
     capi_cluster_waiting{cluster_name="busy", state="Waiting", cause="NodePending"}: _x31 1x34
   fires: {59m: [], 62m: [{cluster_name: shop, cause: Draining}]}
 
+CapiClusterOverdue:
+- case: one Node never joins, and one drain ends late
+  series:
+    capi_clusters: 1x20
+    capi_cluster_overdue{cluster_name="shop", cause="NodePending"}: 1x14 stale
+    capi_cluster_overdue{cluster_name="late", cause="Draining"}: 1x5 stale
+  fires: {10m: [], 11m: [{cluster_name: shop, cause: NodePending}], 16m: []}
+- case: cluster-svc restarts
+  series:
+    capi_clusters: 1x12 stale _x4 1x5
+    capi_cluster_overdue{cluster_name="shop", cause="Scaling"}: 1x12 stale _x4 1x5
+  fires: {15m: [{cluster_name: shop, cause: Scaling}], 19m: [{cluster_name: shop, cause: Scaling}]}
+
 CapiClustersNotCounted:
 - case: an empty fleet, and then no count
   series:

@@ -16,16 +16,22 @@ import java.util.stream.Collectors;
 /** Remembers what each cluster waits for, and which answers may be outdated. */
 final class Fleet {
   /** Only a change of an object ends these causes. The clock never does. */
-  private static final Set<Cause> TIMELESS = Set.of(Cause.None, Cause.Paused);
+  private static final Set<Cause> TIMELESS =
+      Set.of(Cause.None, Cause.Paused, Cause.HeldAfterRestore);
 
   /**
    * @param readsShared whether the answer depends on a RolloutPolicy or a MaintenanceWindow
    */
-  record Answer(Cause cause, boolean readsShared) {}
+  record Answer(Cause cause, boolean readsShared, boolean overdue) {
+    Answer(Cause cause, boolean readsShared) {
+      this(cause, readsShared, false);
+    }
+  }
 
   private final Map<ClusterKey, Answer> answers = new HashMap<>();
   private final Map<Cause, Integer> counts = new EnumMap<>(Cause.class);
   private final Map<Need, Set<ClusterKey>> oldestFirst = new EnumMap<>(Need.class);
+  private final Set<ClusterKey> overdue = new LinkedHashSet<>();
   private final Set<ClusterKey> changed = new LinkedHashSet<>();
 
   /** All clusters after the start, and later those of a review. */
@@ -75,6 +81,11 @@ final class Fleet {
    */
   synchronized void put(ClusterKey cluster, Optional<Answer> answer) {
     neverRead.remove(cluster);
+    if (answer.filter(Answer::overdue).isPresent()) {
+      overdue.add(cluster);
+    } else {
+      overdue.remove(cluster);
+    }
     Answer before = answers.remove(cluster);
     if (before != null) {
       counts.merge(before.cause(), -1, Integer::sum);
@@ -105,7 +116,16 @@ final class Fleet {
 
   /** The clusters that have had this need for the longest time. */
   synchronized Map<ClusterKey, Cause> findOldest(Need need, int most) {
-    return clustersWith(need).stream()
+    return withCauses(clustersWith(need), most);
+  }
+
+  /** The clusters that have been overdue for the longest time. */
+  synchronized Map<ClusterKey, Cause> findOverdue(int most) {
+    return withCauses(overdue, most);
+  }
+
+  private Map<ClusterKey, Cause> withCauses(Set<ClusterKey> clusters, int most) {
+    return clusters.stream()
         .limit(most)
         .collect(Collectors.toMap(cluster -> cluster, cluster -> answers.get(cluster).cause()));
   }

@@ -21,6 +21,7 @@ final class FleetGauges {
   private final Fleet fleet;
   private final MultiGauge totals;
   private final MultiGauge names;
+  private final MultiGauge overdue;
   private volatile Map<Cause, Integer> counts = Map.of();
 
   FleetGauges(Fleet fleet, MeterRegistry metrics) {
@@ -33,6 +34,11 @@ final class FleetGauges {
         MultiGauge.builder("capi.cluster.waiting")
             .description(
                 "1 for a waiting or failing cluster; only the oldest in each state are reported")
+            .register(metrics);
+    overdue =
+        MultiGauge.builder("capi.cluster.overdue")
+            .description(
+                "1 for a cluster whose wait has passed its deadline; only the oldest are reported")
             .register(metrics);
     Gauge.builder("capi.clusters.unread", fleet::countQueued)
         .description("Clusters that this process has yet to read for capi_clusters")
@@ -53,9 +59,17 @@ final class FleetGauges {
             .flatMap(need -> fleet.findOldest(need, MOST_NAMED).entrySet().stream())
             .map(entry -> MultiGauge.Row.of(tags(entry.getValue()).and(tags(entry.getKey())), 1))
             .toList());
+    overdue.register(
+        fleet.findOverdue(MOST_NAMED).entrySet().stream()
+            .map(
+                entry ->
+                    MultiGauge.Row.of(
+                        tags(entry.getKey()).and("cause", entry.getValue().name()), 1))
+            .toList());
   }
 
   void hide() {
+    overdue.register(List.of());
     totals.register(List.of());
     names.register(List.of());
   }

@@ -95,8 +95,8 @@ final class KeptObjects implements WaitSource {
   /** What the cluster waits for; empty if its Cluster does not exist. */
   Optional<Fleet.Answer> findAnswer(Instant now) {
     return find(Groups.CLUSTER, "Cluster", cluster.namespace(), cluster.cluster())
-        .map(found -> Waits.find(found, this, now).cause())
-        .map(cause -> new Fleet.Answer(cause, readShared));
+        .map(found -> Waits.find(found, this, now))
+        .map(wait -> new Fleet.Answer(wait.cause(), readShared, wait.overdue()));
   }
 
   @Override

@@ -56,7 +56,27 @@ class FleetTest {
   }
 
   @Test
+  void anOverdueClusterHasASeriesOfItsOwnAndKeepsItsState() {
+    Fleet.Answer overdue = new Fleet.Answer(Cause.Draining, false, true);
+    IntStream.range(0, 1_000).forEach(i -> fleet.put(key("c" + i), Optional.of(overdue)));
+    gauges.show();
+    assertThat(total("Waiting")).isEqualTo(1_000);
+    assertThat(metrics.find("capi.cluster.overdue").tag("cause", "Draining").gauges())
+        .hasSize(FleetGauges.MOST_NAMED);
+
+    IntStream.range(0, 500).forEach(i -> put("c" + i, Cause.Draining));
+    IntStream.range(500, 999).forEach(i -> fleet.put(key("c" + i), Optional.empty()));
+    gauges.show();
+    assertThat(metrics.get("capi.cluster.overdue").gauge().getId().getTag("cluster_name"))
+        .isEqualTo("c999");
+
+    gauges.hide();
+    assertThat(metrics.find("capi.cluster.overdue").gauges()).isEmpty();
+  }
+
+  @Test
   void aClusterAtRestIsReadOnlyAfterAChange() {
+    put("held", Cause.HeldAfterRestore);
     put("settled", Cause.None);
     put("paused", Cause.Paused);
     put("starting", Cause.NodeNotReady);
