@@ -138,14 +138,18 @@ test("few of 3,000 rows are drawn, also after the list has shrunk", () => {
   same(model.visibleRange(5, 40, 40_000, 800), { from: 0, to: 5 });
 });
 
-test("a step that takes long is a warning, and only then shows its advice", () => {
-  const next = [{ text: "Relax their disruption budget", command: "kubectl describe machine a -n team" }];
-  const notice = (minutes) => model.toNotice({ need: "Time", text: "Machine a drains", since: ago(minutes), next }, new Map(), NOW);
-  same([1, 40].map(notice).map((found) => [found.tone, found.next]), [["busy", []], ["warn", next]]);
+test("a step shows its deadline, and its advice only once the gateway calls it overdue", () => {
+  const next = [{ text: "Relax their disruption budget", command: "kubectl describe machine a -n team", effect: "Look" }];
+  const promised = { need: "Time", text: "Machine a drains", since: ago(40), deadline: ago(1), responsible: "the Pods", next };
+  const overdue = { ...promised, need: "Repair", overdue: true };
+  const shown = [promised, overdue].map((wait) => model.toNotice(wait, new Map()));
+  same(shown.map((found) => [found.tone, found.due.overdue, found.next]), [["busy", false, []], ["bad", true, next]]);
+  const waits = [promised, { need: "Repair", hold: promised }, overdue, { ...promised, deadline: ago(-1) }, { need: "Time" }, undefined];
+  same(waits.map((wait) => model.hasExpired(wait, NOW)), [true, true, false, false, false, false]);
 });
 
 test("the sentence links only to an object that the page has, and names kinds that were not read", () => {
-  const notice = (key) => model.toNotice({ need: "Repair", text: "x", object: key, unread: ["AWSMachine"] }, model.indexObjects([joined("a")]), NOW);
+  const notice = (key) => model.toNotice({ need: "Repair", text: "x", object: key, unread: ["AWSMachine"] }, model.indexObjects([joined("a")]));
   same(["Machine/a", "Machine/b"].map((key) => notice(key).subject), ["Machine/a", undefined]);
   same([notice("").tone, notice("").detail.endsWith("AWSMachine")], ["bad", true]);
 });

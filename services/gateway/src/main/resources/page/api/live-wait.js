@@ -1,10 +1,13 @@
-// Asks the gateway what a cluster waits for, whenever the cluster's objects have changed.
+// Asks the gateway what a cluster waits for, whenever the cluster's objects have changed or a deadline has passed.
 import { isDeleting, isTrue } from "../model/objects.js";
+import { hasExpired } from "../model/waiting.js";
 import { redraw } from "../views/redraw.js";
 import { request } from "./http.js";
 import { keepTrying } from "./retry.js";
 
 const SHORTEST_PAUSE_MILLIS = 300;
+/** The browser's clock may be ahead of the gateway's, so an expired answer may come again. */
+const EXPIRED_PAUSE_MILLIS = 30_000;
 /** A question about the past brings its objects. The API limits their number and their size. */
 const MOST_MACHINES = 40;
 const MOST_OBJECTS = 400;
@@ -38,10 +41,12 @@ export class LiveWait {
     return this.#answered.at === at ? this.#answered.wait : undefined;
   }
 
-  /** Asks again, unless the map of objects is the same as before. One question is under way at a time. */
+  /** Asks again, unless the map of objects is the same as before and the answer is current. One question is under way at a time. */
   follow(objects, at) {
-    if (objects === this.#wanted.objects) return;
-    this.#wanted = { objects, at };
+    const now = Date.now();
+    const expired = !at && hasExpired(this.#answered.wait, now) && now - this.#wanted.since > EXPIRED_PAUSE_MILLIS;
+    if (objects === this.#wanted.objects && !expired) return;
+    this.#wanted = { objects, at, since: now };
     if (this.#asking) return;
     this.#asking = true;
     keepTrying("the cluster's state", this.signal, (connected) => this.#ask(connected));

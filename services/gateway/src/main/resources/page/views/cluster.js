@@ -23,12 +23,13 @@ import { TreeView } from "./tree.js";
 import { Why } from "./why.js";
 
 /** @param {import("../model/waiting.js").Notice} notice */
-function sentence({ tone, text, since, detail, next = [], subject }, then, now, name = "State", action = nothing) {
+function sentence({ tone, text, since, detail, due, next = [], subject }, then, now, name = "State", action = nothing) {
   return html`<section class="sentence ${tone}" aria-label=${name}>${icon(tone)}
     <div>
       <p class="says"><span aria-live="polite">${text}</span>${since ? html`<span class="when">, since ${moment(since, now)} (${age(since, then)}).</span>` : "."}</p>
       ${detail ? html`<p class="detail">${capitalized(detail)}</p>` : nothing}
-      ${next.map((step) => html`<p class="advice">${step.text}: <code>${step.command}</code></p>`)}
+      ${due ? html`<p class="detail">Progress ${due.overdue ? "was" : "is"} due by ${moment(due.time, now)} from ${due.responsible}.</p>` : nothing}
+      ${next.map((step) => html`<p class="advice">${step.text}${step.effect === "Destroy" ? html`. <b>This cannot be undone</b>` : nothing}: <code>${step.command}</code></p>`)}
       ${subject ? html`<p class="advice"><a href=${linkWith({ object: subject })}>Show the ${subject.split("/")[0]}</a></p>` : nothing}
     </div>${action}
   </section>`;
@@ -112,8 +113,8 @@ export class ClusterScreen {
         ${past && this.moment.at ? html`<span class="as-it-was">As it was at ${moment(then, now)}</span>` : nothing}
       </div>
       ${analysis ? facts(cluster, analysis.summary, analysis.snapshot, then) : nothing}
-      ${wait ? sentence(toNotice(wait, objects, then), then, now) : nothing}
-      ${wait?.hold ? sentence(toNotice(wait.hold, objects, then), then, now, "Hold") : nothing}
+      ${wait ? sentence(toNotice(wait, objects), then, now) : nothing}
+      ${wait?.hold ? sentence(toNotice(wait.hold, objects), then, now, "Hold") : nothing}
       ${analysis?.deletions.map((request) => sentence(deletionNotice(request, now), then, now, "Pending deletion", query.at ? nothing : this.actions.callOff(request)))}
       ${analysis?.problem ? sentence(analysis.problem, then, now, "Snapshot problem") : nothing}
       ${analysis?.rotation ? sentence(analysis.rotation, then, now, "Rotation") : nothing}
