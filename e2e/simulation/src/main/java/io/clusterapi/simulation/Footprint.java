@@ -27,6 +27,7 @@ final class Footprint {
           "io.clusterapi.simulation.kernel",
           "io.clusterapi.simulation.kafka",
           "io.clusterapi.simulation.fault",
+          "io.clusterapi.e2e",
           "io.netty.buffer",
           "io.netty.util.Recycler",
           "java.lang.invoke",

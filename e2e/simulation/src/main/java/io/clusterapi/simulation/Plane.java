@@ -6,6 +6,7 @@ import io.clusterapi.embedded.StartException;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.Launcher;
 import io.clusterapi.local.Options;
+import io.clusterapi.loop.persistence.Commits;
 import io.clusterapi.simulation.fault.Faults;
 import io.clusterapi.simulation.kafka.Log;
 import io.clusterapi.simulation.kafka.RecordNotes;
@@ -22,6 +23,7 @@ import io.clusterapi.simulator.workload.WorkloadSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +52,9 @@ public final class Plane implements Launcher {
   private final Log log;
   private final Database database;
   private final Map<String, VirtualProcess> processes = new HashMap<>();
+  private final List<Commits.Listener> commitListeners = new ArrayList<>();
+  private Simulator simulator;
+  private boolean hadFaults;
 
   @FunctionalInterface
   private interface Work {
@@ -86,6 +91,24 @@ public final class Plane implements Launcher {
 
   public Faults faults() {
     return faults;
+  }
+
+  /** Tells the listener the commits of all services that start from now on. It must not wait. */
+  public void onCommit(Commits.Listener listener) {
+    commitListeners.add(listener);
+  }
+
+  /**
+   * Whether a process has ended, a fault has struck, or a clock was set. The faults of the clouds
+   * count if they were in force at any call of this method.
+   */
+  public boolean hasHadFaults() {
+    hadFaults =
+        hadFaults
+            || !faults.struck().isEmpty()
+            || simulation.scheduler().wasClockSet()
+            || (simulator != null && !simulator.faults().list().isEmpty());
+    return hadFaults;
   }
 
   /** The latest process of a component. */
@@ -134,16 +157,19 @@ public final class Plane implements Launcher {
     } else if (component == Component.POSTGRES) {
       DatabaseProxy.start(database, faults, options.ports().get(component));
     } else if (component == Component.SIMULATOR) {
-      startSimulator(settings);
+      simulator = startSimulator(settings);
     } else {
       Service.start(program(component), Simulation.VERSION, log, faults);
+      if (component != Component.GATEWAY) {
+        commitListeners.forEach(Service.current().bean(Commits.class)::onCommit);
+      }
     }
   }
 
-  private static void startSimulator(Map<String, String> settings) {
+  private static Simulator startSimulator(Map<String, String> settings) {
     Properties properties = new Properties();
     properties.putAll(settings);
-    Simulator.start(
+    return Simulator.start(
         SimulatorSettings.of(properties),
         (vertx, data, endpoints, machines, ledger, clock) -> {
           WorkloadClusters clusters =
@@ -200,6 +226,7 @@ public final class Plane implements Launcher {
       process.whenEnded(
           () -> {
             simulation.account().note(component.id(), "has ended");
+            hadFaults = true;
             exit.complete(KILLED);
           });
     }

@@ -24,7 +24,7 @@ import org.semver4j.Semver;
 /**
  * A settled Cluster that reports AsDeclared runs its declared versions and counts in the simulator.
  * Every simulated stack checks this at the end of a test, before it closes, and before {@link
- * TestCluster#delete}.
+ * TestCluster#delete}. The first two checks include the {@link PromiseInvariant}.
  */
 final class DeclaredStateInvariant {
   /** A status may lag behind the cloud for this much virtual time. */
@@ -32,11 +32,13 @@ final class DeclaredStateInvariant {
 
   private final Stack stack;
   private final int simulatorPort;
+  private final PromiseInvariant promises;
 
   /** A violation fails only the test that caused it. */
   private final Set<String> reported = new HashSet<>();
 
-  DeclaredStateInvariant(Stack stack, int simulatorPort) {
+  DeclaredStateInvariant(Stack stack, int simulatorPort, PromiseInvariant promises) {
+    this.promises = promises;
     this.stack = stack;
     this.simulatorPort = simulatorPort;
   }
@@ -49,6 +51,7 @@ final class DeclaredStateInvariant {
   }
 
   void checkAll() {
+    promises.check();
     for (ObjectNode cluster :
         read(() -> stack.api().list(TestCluster.CORE, "Cluster", "").items())) {
       check(cluster.at("/metadata/namespace").asText(), MachineGroup.nameOf(cluster));

@@ -44,11 +44,13 @@ public final class Stack implements AutoCloseable {
   private Stack(Options options, OptionalInt otherClouds) {
     this.clouds = otherClouds.orElse(options.ports().get(Component.SIMULATOR));
     this.plane = Agent.isInstalled() ? Simulation.current().newPlane(options) : null;
+    PromiseInvariant promises =
+        plane == null ? null : new PromiseInvariant(plane, Simulation.current().scheduler());
     this.local = plane == null ? LocalStack.start(options) : LocalStack.start(options, plane);
     this.api = ApiClient.of(local.kubeconfig());
     this.http = new RawApi(local);
     this.events = plane == null ? EventTap.start(kafkaAddress()) : EventTap.of(plane.log());
-    this.declaredState = new DeclaredStateInvariant(this, clouds);
+    this.declaredState = new DeclaredStateInvariant(this, clouds, promises);
     if (plane != null) {
       DeclaredStateInvariant.ofSimulation().add(declaredState);
     }

@@ -56,6 +56,7 @@ public final class Scheduler {
   private final Map<String, Object> shared = new HashMap<>();
   private final VirtualProcess test;
   private long elapsed;
+  private boolean clockWasSet;
   private long tickets;
   private int switchesInInstant;
   private final AtomicLong switches = new AtomicLong();
@@ -144,7 +145,17 @@ public final class Scheduler {
    * once.
    */
   public void jump(Duration length) {
+    noteClockSet();
     advanceTo(elapsed + length.toNanos());
+  }
+
+  void noteClockSet() {
+    clockWasSet = true;
+  }
+
+  /** Whether a test has let the time jump, or has shifted the clock of a process. */
+  public boolean wasClockSet() {
+    return clockWasSet;
   }
 
   /** Runs work with the real clock and real waits. The simulation stands still meanwhile. */

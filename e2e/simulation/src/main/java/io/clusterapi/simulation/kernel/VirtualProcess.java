@@ -115,6 +115,7 @@ public final class VirtualProcess {
 
   /** Sets its wall clock this far ahead of the simulation's. Its timers keep their pace. */
   public void shiftClock(Duration offset) {
+    scheduler.noteClockSet();
     clockOffsetNanos = offset.toNanos();
   }
 
