@@ -1,5 +1,6 @@
 package io.clusterapi.clusterctl;
 
+import io.clusterapi.text.TerminalText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -15,7 +16,11 @@ public final class TextTable {
 
   /** Adds a row with one cell for each title. */
   public void add(Object... cells) {
-    rows.add(Stream.of(cells).map(cell -> cell.toString().replaceAll("\\s*\n\\s*", " ")).toList());
+    rows.add(
+        Stream.of(cells)
+            .map(cell -> cell.toString().replaceAll("\\s*\n\\s*", " "))
+            .map(TerminalText::escapeCell)
+            .toList());
   }
 
   public List<String> lines() {

@@ -127,7 +127,8 @@ public final class Clusterctl implements Runnable {
     commands.forEach(line::addSubcommand);
     line.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
     line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, Clusterctl::listByTask);
-    line.setOut(terminal.out());
+    // Only the help goes there, in picocli's colors.
+    line.setOut(terminal.data());
     line.setErr(terminal.err());
     line.setColorScheme(
         CommandLine.Help.defaultColorScheme(

@@ -41,7 +41,7 @@ final class Completion implements Runnable {
                   "There is no completion for the shell \"" + shell + "\".",
                   "Use bash, zsh or fish.");
         };
-    terminal.out().print(script);
-    terminal.out().flush();
+    terminal.data().print(script);
+    terminal.data().flush();
   }
 }

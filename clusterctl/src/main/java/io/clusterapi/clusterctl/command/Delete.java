@@ -61,7 +61,7 @@ final class Delete implements Runnable {
   @Override
   public void run() {
     if (spec.commandLine().getParseResult().matchedOptions().isEmpty()) {
-      spec.commandLine().usage(terminal.out());
+      spec.commandLine().usage(terminal.data());
       return;
     }
     ProviderOptions.Named named = providers.check();

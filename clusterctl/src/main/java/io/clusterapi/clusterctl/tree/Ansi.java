@@ -1,5 +1,6 @@
 package io.clusterapi.clusterctl.tree;
 
+import io.clusterapi.text.TerminalText;
 import java.util.regex.Pattern;
 
 /** Terminal colours. */
@@ -19,7 +20,7 @@ public enum Ansi {
   }
 
   public String paint(String text, boolean enabled) {
-    return enabled && !text.isEmpty() ? "\u001b[" + code + "m" + text + "\u001b[0m" : text;
+    return enabled && !text.isEmpty() ? TerminalText.paint(code, text) : text;
   }
 
   /** Width of the text on a terminal. */

@@ -1,5 +1,6 @@
 package io.clusterapi.clusterctl.tree;
 
+import io.clusterapi.text.TerminalText;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -15,7 +16,12 @@ final class CompactLayout {
   private static final String GAP = "  ";
   private static final int SHORTEST_TEXT = 24;
 
-  private record Row(String name, List<String> cells) {}
+  private record Row(String name, List<String> cells) {
+    Row {
+      name = TerminalText.escapeCell(name);
+      cells = cells.stream().map(TerminalText::escapeCell).toList();
+    }
+  }
 
   private final int columns;
   private final boolean color;

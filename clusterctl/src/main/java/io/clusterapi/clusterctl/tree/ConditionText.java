@@ -1,6 +1,7 @@
 package io.clusterapi.clusterctl.tree;
 
 import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.text.ControlCharacters;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -53,7 +54,7 @@ record ConditionText(boolean color, Instant now) {
   /** Wraps text between words at the given width. A wrapped bullet is indented. */
   static List<String> paragraph(String text, int columns) {
     List<String> lines = new ArrayList<>();
-    for (String source : text.split("\n", -1)) {
+    for (String source : ControlCharacters.escapeInLines(text).split("\n", -1)) {
       String stripped = source.stripLeading();
       String margin = source.substring(0, source.length() - stripped.length());
       String hanging = stripped.startsWith("* ") ? margin + "  " : margin;

@@ -1,5 +1,6 @@
 package io.clusterapi.clusterctl.tree;
 
+import io.clusterapi.text.TerminalText;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -45,7 +46,9 @@ final class TreeLayout {
   /**
    * Aligns cells to lines: columns are as wide as their widest cell, with two spaces between them.
    */
-  static List<String> align(List<List<String>> rows) {
+  static List<String> align(List<List<String>> cells) {
+    List<List<String>> rows =
+        cells.stream().map(row -> row.stream().map(TerminalText::escapeCell).toList()).toList();
     int[] widths = new int[rows.stream().mapToInt(List::size).max().orElse(0)];
     for (List<String> row : rows) {
       for (int i = 0; i < row.size(); i++) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.TestObjects;
+import io.clusterapi.text.TerminalText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -55,7 +56,9 @@ class ClusterTreeTest {
   void coloursAreAddedWithoutMovingColumns() {
     List<String> plain = ClusterTree.render(building(), TreeOptions.DEFAULT, NOON);
     List<String> painted =
-        ClusterTree.render(building(), TreeOptions.DEFAULT.withColor(true), NOON);
+        ClusterTree.render(building(), TreeOptions.DEFAULT.withColor(true), NOON).stream()
+            .map(TerminalText::render)
+            .toList();
 
     assertThat(String.join("\n", painted))
         .contains(

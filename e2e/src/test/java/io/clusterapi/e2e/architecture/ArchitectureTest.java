@@ -367,6 +367,29 @@ class ArchitectureTest {
   }
 
   @Test
+  void eachOutputEscapesControlCharactersInOnePlace() {
+    assertThat(findSources("clusterctl|deploy/local|(libs|services)/.*", "System\\.(out|err)\\b"))
+        .as("files that print; use Terminal or a logger, which escape control characters")
+        .containsOnly("Terminal.java");
+    assertThat(findSources("(libs|services)/.*", "\"cells\""))
+        .as("files that fill a server-side table; use Tables.setCells")
+        .containsOnly("Tables.java");
+    assertThat(findSources("clusterctl", "\\.out\\(\\)\\s*\\.print\\w*\\([^;]*(YamlText|toYaml)"))
+        .as("files that escape YAML, which changes its values; use Terminal.data")
+        .isEmpty();
+  }
+
+  private static List<String> findSources(String module, String text) {
+    Pattern pattern = Pattern.compile(text);
+    return modules.stream()
+        .filter(one -> one.matches(module))
+        .flatMap(one -> sourcesBelow(one + "/src/main/java").stream())
+        .filter(file -> pattern.matcher(read(file)).find())
+        .map(file -> file.getFileName().toString())
+        .toList();
+  }
+
+  @Test
   void onlyOnePackageDecidesWhatIsSecret() {
     // A rule needs a placeholder for the hidden text, or a pattern that finds a password.
     Pattern rule =

@@ -31,6 +31,24 @@ class LogRedactionTest {
     assertThat(entry.getThrown()).isSameAs(failure);
   }
 
+  @Test
+  void controlCharactersStayTextAndTheTraceKeepsItsLines() {
+    String codes = "a\u001b[31m\r\nforged";
+    ExtLogRecord entry = entry("type %s is unknown", codes);
+    IllegalStateException failure = new IllegalStateException(codes, new IOException(codes));
+    failure.addSuppressed(new IOException(codes, failure));
+    entry.setThrown(failure);
+
+    String text = written(entry);
+
+    assertThat(text)
+        .startsWith("type a\\u001b[31m\\r\\nforged is unknown: java.lang.IllegalStateException: a")
+        .contains(
+            "\n\tat io.clusterapi", "\nCaused by: java.io.IOException: a\\u001b", "Suppressed")
+        .doesNotContain("\u001b", "\r", "\nforged");
+    assertThat(written(entry)).as("for a second handler").isEqualTo(text);
+  }
+
   private static ExtLogRecord entry(String format, Object... arguments) {
     ExtLogRecord entry =
         new ExtLogRecord(Level.WARNING, format, ExtLogRecord.FormatStyle.PRINTF, "");

@@ -29,7 +29,7 @@ final class GetAccess implements Runnable {
 
   @Override
   public void run() {
-    terminal.out().print(options.describe(options.renew(terminal), program, terminal));
-    terminal.out().flush();
+    terminal.data().print(options.describe(options.renew(terminal), program, terminal));
+    terminal.data().flush();
   }
 }

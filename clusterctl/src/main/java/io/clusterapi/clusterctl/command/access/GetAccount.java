@@ -92,13 +92,13 @@ final class GetAccount implements Runnable {
     Kubeconfig external = own.forOtherHosts();
     JsonNode status = account.requestToken(seconds);
     terminal
-        .out()
+        .data()
         .print(
             account.describe(
                 server == null || server.equals(external.server()) ? external : own,
                 Optional.ofNullable(server),
                 status,
                 format));
-    terminal.out().flush();
+    terminal.data().flush();
   }
 }

@@ -66,7 +66,7 @@ final class GetKubeconfig implements Runnable {
               + ", and try again.");
     }
     String text = new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8);
-    terminal.out().print(text.endsWith("\n") ? text : text + "\n");
-    terminal.out().flush();
+    terminal.data().print(text.endsWith("\n") ? text : text + "\n");
+    terminal.data().flush();
   }
 }

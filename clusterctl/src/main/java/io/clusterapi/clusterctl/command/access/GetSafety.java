@@ -118,7 +118,7 @@ final class GetSafety implements Callable<Integer> {
             .orElse(clusters);
     options
         .render(report, SafetyText.of(report, namespace.isEmpty(), all))
-        .forEach(terminal.out()::println);
+        .forEach(options.out(terminal)::println);
     return switch (report.verdict()) {
       case Unsafe -> UNSAFE;
       case Unknown -> ExitCodes.NOT_AVAILABLE;

@@ -21,6 +21,6 @@ public final class PrintCredential implements Runnable {
 
   @Override
   public void run() {
-    terminal.out().println(options.find(terminal).toExecCredential());
+    terminal.data().println(options.find(terminal).toExecCredential());
   }
 }

@@ -27,7 +27,7 @@ public final class Rotate implements Runnable {
 
   @Override
   public void run() {
-    spec.commandLine().usage(terminal.out());
+    spec.commandLine().usage(terminal.data());
   }
 
   @Command(

@@ -261,10 +261,10 @@ final class DescribeCluster implements Callable<Integer> {
 
   private void printData(ObjectNode document) {
     if (output.equals("json")) {
-      terminal.out().println(document.toPrettyString());
+      terminal.data().println(document.toPrettyString());
     } else {
-      terminal.out().print(YamlText.of(List.of(document)));
-      terminal.out().flush();
+      terminal.data().print(YamlText.of(List.of(document)));
+      terminal.data().flush();
     }
   }
 

@@ -84,7 +84,7 @@ final class ValidateCluster implements Callable<Integer> {
       report.lines().forEach(terminal.out()::println);
     } else {
       JsonNode data = Mapper.json().valueToTree(report);
-      terminal.out().println(output == Format.JSON ? data.toPrettyString() : Mapper.toYaml(data));
+      terminal.data().println(output == Format.JSON ? data.toPrettyString() : Mapper.toYaml(data));
     }
     return ExitCodes.of(report.result());
   }

@@ -80,8 +80,8 @@ public final class Convert implements Runnable {
       converted += due ? 1 : 0;
     }
     if (output == null) {
-      terminal.out().print(YamlText.of(objects));
-      terminal.out().flush();
+      terminal.data().print(YamlText.of(objects));
+      terminal.data().flush();
     } else {
       OutputFile.write("--output", terminal.workingDirectory(), output, YamlText.of(objects));
     }

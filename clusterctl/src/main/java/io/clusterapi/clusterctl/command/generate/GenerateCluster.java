@@ -143,8 +143,8 @@ final class GenerateCluster implements Runnable {
     List<ObjectNode> objects = ClusterManifest.objects(template, request, values);
     String manifest = YamlText.of(from == null ? withoutStoredClass(objects) : objects);
     if (writeTo == null || writeTo.equals("-")) {
-      terminal.out().print(manifest);
-      terminal.out().flush();
+      terminal.data().print(manifest);
+      terminal.data().flush();
     } else {
       OutputFile.write("--write-to", terminal.workingDirectory(), writeTo, manifest);
     }

@@ -92,7 +92,7 @@ final class GeneratePolicy implements Runnable {
           (addons ? descriptor.policy() : descriptor.addonPolicy()).orElseThrow(),
           objects);
     } else {
-      terminal.out().println(policy.write(chosen, objects));
+      terminal.data().println(policy.write(chosen, objects));
       policy.notes(chosen).forEach(note -> terminal.err().println("note: " + note));
       if (!addons && !descriptor.addonRights(objects).isEmpty()) {
         terminal
@@ -106,7 +106,7 @@ final class GeneratePolicy implements Runnable {
   private void printJointRole(
       ProviderPolicy policy, List<String> chosen, ProviderPolicy other, List<ObjectNode> objects) {
     List<String> used = other.featuresOf(objects);
-    terminal.out().println(policy.write(chosen, other.rights(used), objects));
+    terminal.data().println(policy.write(chosen, other.rights(used), objects));
     terminal
         .err()
         .println(

@@ -111,8 +111,8 @@ final class GenerateProvider implements Runnable {
 
   private void write(String text) {
     if (file == null) {
-      terminal.out().print(text);
-      terminal.out().flush();
+      terminal.data().print(text);
+      terminal.data().flush();
       return;
     }
     try {

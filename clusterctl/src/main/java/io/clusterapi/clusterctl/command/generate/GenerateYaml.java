@@ -60,8 +60,8 @@ final class GenerateYaml implements Runnable {
         template.variables().forEach(variable -> terminal.out().println("  - " + variable.name()));
       } else {
         String text = template.fill(name -> Optional.ofNullable(values.get(name)));
-        terminal.out().print(text.endsWith("\n") ? text : text + "\n");
-        terminal.out().flush();
+        terminal.data().print(text.endsWith("\n") ? text : text + "\n");
+        terminal.data().flush();
       }
     } catch (TemplateError e) {
       throw new Failure("The template cannot be rendered: " + e.getMessage() + ".", "");

@@ -3,6 +3,7 @@ package io.clusterapi.clusterctl.command.options;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.generate.YamlText;
 import io.clusterapi.model.Mapper;
+import java.io.PrintWriter;
 import java.util.List;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -38,6 +39,11 @@ public final class FleetOptions {
 
   public static int mostClusters(boolean all) {
     return all ? Integer.MAX_VALUE : MOST_CLUSTERS;
+  }
+
+  /** The output for the lines of {@link #render}. */
+  public PrintWriter out(Terminal terminal) {
+    return format == Format.text ? terminal.out() : terminal.data();
   }
 
   public List<String> render(Object answer, List<String> text) {

@@ -1,6 +1,8 @@
 package io.clusterapi.clusterctl.command.options;
 
 import io.clusterapi.clusterctl.tree.Ansi;
+import io.clusterapi.text.TerminalText;
+import io.clusterapi.text.TerminalWriter;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -17,6 +19,7 @@ import java.util.Map;
 /**
  * The environment of a command.
  *
+ * @param out prints text for people, with control characters escaped; see also {@link #data}
  * @param interactive whether output goes to a terminal instead of a file or pipe
  */
 public record Terminal(
@@ -30,6 +33,16 @@ public record Terminal(
 
   private static final Size SMALLEST = new Size(24, 80);
   private static final String POSITIVE = "[1-9]\\d{0,4}";
+
+  public Terminal {
+    out = TerminalWriter.of(out);
+    err = TerminalWriter.of(err);
+  }
+
+  /** The standard output without escaping, for JSON, YAML, kubeconfigs and scripts. */
+  public PrintWriter data() {
+    return TerminalWriter.of(out).exact();
+  }
 
   /** The terminal of this process. */
   public static Terminal system() {
@@ -59,10 +72,10 @@ public record Terminal(
    */
   public void redraw(List<String> before, List<String> lines) {
     if (!before.isEmpty()) {
-      out.print("\u001b[" + before.size() + "F\u001b[0J");
+      data().print("\u001b[" + before.size() + "F\u001b[0J");
     }
     int columns = interactive ? size().columns() : Integer.MAX_VALUE;
-    lines.forEach(line -> out.println(Ansi.cut(line, columns)));
+    lines.forEach(line -> data().println(Ansi.cut(TerminalText.renderLine(line), columns)));
     out.flush();
   }
 

@@ -97,7 +97,7 @@ public final class Check implements Callable<Integer> {
       print(report.findings());
     } else {
       terminal
-          .out()
+          .data()
           .println(output == Format.JSON ? answer.toPrettyString() : Mapper.toYaml(answer));
     }
     return switch (report.result()) {

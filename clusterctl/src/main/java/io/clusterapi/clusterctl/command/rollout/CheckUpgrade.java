@@ -101,7 +101,7 @@ public final class CheckUpgrade implements Callable<Integer> {
     } else {
       JsonNode data = Mapper.valueToTree(status).retain("version", "checkedAt", "findings");
       terminal
-          .out()
+          .data()
           .println(output == Check.Format.JSON ? data.toPrettyString() : Mapper.toYaml(data));
     }
     return PreflightReport.exitCode(status);

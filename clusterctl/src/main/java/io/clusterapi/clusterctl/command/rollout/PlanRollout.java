@@ -87,7 +87,7 @@ final class PlanRollout implements Callable<Integer> {
     if (!files.isEmpty()) {
       text.add("Nothing was applied.");
     }
-    options.render(plan, text).forEach(terminal.out()::println);
+    options.render(plan, text).forEach(options.out(terminal)::println);
     return plan.unplanned().isEmpty() ? 0 : ExitCodes.FAILED;
   }
 }

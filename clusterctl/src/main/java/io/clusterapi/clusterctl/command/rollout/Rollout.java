@@ -195,7 +195,7 @@ public final class Rollout implements Runnable {
             api.list(OperationObjects.API_VERSION, "MaintenanceWindow", options.namespace(api))
                 .items(),
             terminal.clock().instant());
-    options.render(list, list.lines()).forEach(terminal.out()::println);
+    options.render(list, list.lines()).forEach(options.out(terminal)::println);
   }
 
   @Command(

@@ -155,7 +155,7 @@ final class RolloutStatus implements Callable<Integer> {
       if (!shown.isEmpty() && options.format != FleetOptions.Format.json) {
         terminal.out().println("---");
       }
-      lines.forEach(terminal.out()::println);
+      lines.forEach(options.out(terminal)::println);
       shown = lines;
     }
   }

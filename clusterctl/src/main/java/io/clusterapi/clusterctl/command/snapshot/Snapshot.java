@@ -31,7 +31,7 @@ public final class Snapshot implements Runnable {
 
   @Override
   public void run() {
-    spec.commandLine().usage(terminal.out());
+    spec.commandLine().usage(terminal.data());
   }
 
   @Command(

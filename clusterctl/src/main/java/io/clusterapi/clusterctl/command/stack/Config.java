@@ -99,7 +99,7 @@ public final class Config implements Runnable {
                       .put("Name", one.name())
                       .put("ProviderType", one.type())
                       .put("URL", one.url()));
-          YamlText.of(List.of(list)).lines().forEach(terminal.out()::println);
+          YamlText.of(List.of(list)).lines().forEach(terminal.data()::println);
         }
         default ->
             throw new Failure(

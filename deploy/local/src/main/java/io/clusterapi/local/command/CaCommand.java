@@ -31,7 +31,7 @@ final class CaCommand implements Runnable {
     Optional<String> ca =
         topics ? new BrokerAccess(options).endpoint().ca() : new GatewayAccess(options).clientCa();
     capi.terminal()
-        .line(
+        .data(
             ca.orElseThrow(
                     () ->
                         new Failure(

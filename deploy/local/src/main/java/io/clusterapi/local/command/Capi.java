@@ -8,6 +8,7 @@ import io.clusterapi.local.StateFolder;
 import io.clusterapi.local.install.Installation;
 import io.clusterapi.local.settings.SettingsFile;
 import io.clusterapi.local.terminal.Terminal;
+import io.clusterapi.text.TerminalWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -79,7 +80,8 @@ public final class Capi implements Runnable {
   static CommandLine commandLine(Capi capi) {
     CommandLine line = new CommandLine(capi);
     line.getCommandSpec().version("Cluster API on Kafka " + Clusterctl.version());
-    return line.setExecutionExceptionHandler(new PlainErrors(capi))
+    return line.setErr(TerminalWriter.of(line.getErr()))
+        .setExecutionExceptionHandler(new PlainErrors(capi))
         .setParameterExceptionHandler(new UsageErrors())
         .setExecutionStrategy(Capi::execute)
         .setUsageHelpAutoWidth(true);
@@ -140,7 +142,7 @@ public final class Capi implements Runnable {
   /** Warns of the settings that {@code capi install} would reject. */
   void warnOfSettings() {
     SettingsFile file = SettingsFile.in(project);
-    file.findProblems().forEach(problem -> System.err.println("warning: " + file + ": " + problem));
+    file.findProblems().forEach(problem -> Terminal.error("warning: " + file + ": " + problem));
   }
 
   /** The installation's settings, or those in {@code capi.properties} and the environment. */

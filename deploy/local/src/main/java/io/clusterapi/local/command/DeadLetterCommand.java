@@ -11,6 +11,7 @@ import io.clusterapi.local.deadletter.DeadLetter;
 import io.clusterapi.local.deadletter.DeadLetterBox;
 import io.clusterapi.local.deadletter.DeadLetterBox.Redriven;
 import io.clusterapi.schemas.Topics;
+import io.clusterapi.text.ControlCharacters;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -69,7 +70,7 @@ final class DeadLetterCommand implements Runnable {
           Output output) {
     List<DeadLetter> letters = with(box -> box.list(chosen(), all));
     if (output == Output.json) {
-      capi.terminal().line(json(letters));
+      capi.terminal().data(json(letters));
     } else {
       capi.terminal().line(letters.isEmpty() ? "empty" : table(letters));
     }
@@ -159,16 +160,8 @@ final class DeadLetterCommand implements Runnable {
   }
 
   private static String shown(String text) {
-    String plain = plain(text);
+    String plain = ControlCharacters.escape(text);
     return plain.length() <= 100 ? plain : plain.substring(0, 99) + "…";
-  }
-
-  /**
-   * Removes control characters. Anyone may have published the text, and a terminal would interpret
-   * them.
-   */
-  static String plain(String text) {
-    return text.replaceAll("\\p{Cntrl}", "?");
   }
 
   private static ColumnData<DeadLetter> column(String header, Function<DeadLetter, String> text) {

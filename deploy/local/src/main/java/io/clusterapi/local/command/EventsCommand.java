@@ -4,6 +4,7 @@ import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.local.events.EventReader;
 import io.clusterapi.local.events.EventReader.Happening;
 import io.clusterapi.schemas.RecordKey;
+import io.clusterapi.text.ControlCharacters;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.concurrent.Callable;
@@ -72,8 +73,8 @@ final class EventsCommand implements Callable<Integer> {
     told++;
     RecordKey key = happening.key();
     String time = capi.terminal().faint(TIME.format(happening.at()));
-    String object = DeadLetterCommand.plain(key.kind() + "/" + key.name());
-    String what = DeadLetterCommand.plain(happening.what());
+    String object = ControlCharacters.escape(key.kind() + "/" + key.name());
+    String what = ControlCharacters.escape(happening.what());
     String line = "%s  %-48s  %s".formatted(time, object, what);
     // In a file each event stays on one line, so that it can be searched.
     if (capi.terminal().live() && line.length() > capi.terminal().columns()) {

@@ -54,11 +54,11 @@ final class KubeconfigCommand implements Callable<Integer> {
           "Use: clusterctl get kubeconfig " + cluster);
     }
     if (external) {
-      capi.terminal().line(AdminKubeconfig.forExternalUrl(capi.preparedOptions()).strip());
+      capi.terminal().data(AdminKubeconfig.forExternalUrl(capi.preparedOptions()).strip());
       return 0;
     }
     Path file = cluster == null ? management() : ofCluster();
-    capi.terminal().line(file.toString());
+    capi.terminal().data(file.toString());
     return 0;
   }
 

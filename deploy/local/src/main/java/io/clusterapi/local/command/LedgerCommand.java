@@ -55,7 +55,7 @@ final class LedgerCommand implements Callable<Integer> {
     }
     List<JsonNode> entries = LedgerReader.read(simulator.port(), live);
     if (output == Output.json) {
-      capi.terminal().line(LedgerReader.json(entries));
+      capi.terminal().data(LedgerReader.json(entries));
     } else {
       capi.terminal().line(entries.isEmpty() ? "empty" : table(entries, output));
     }

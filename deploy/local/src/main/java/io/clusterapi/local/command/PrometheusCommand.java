@@ -34,7 +34,7 @@ final class PrometheusCommand {
                         "This stack serves its metrics only on the services' own ports.",
                         "Scrape those, or set %s.".formatted(AccessSettings.URL)));
     capi.terminal()
-        .line(
+        .data(
             """
   rule_files: [capi-rules.yml]
   scrape_configs:
@@ -58,7 +58,7 @@ final class PrometheusCommand {
   void rules() throws IOException {
     YAMLMapper yaml = new YAMLMapper();
     try (InputStream manifest = Clusterctl.class.getResourceAsStream(RULES)) {
-      capi.terminal().line(yaml.writeValueAsString(yaml.readTree(manifest).path("spec")).strip());
+      capi.terminal().data(yaml.writeValueAsString(yaml.readTree(manifest).path("spec")).strip());
     }
   }
 }

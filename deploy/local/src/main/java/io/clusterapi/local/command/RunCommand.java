@@ -15,6 +15,7 @@ import io.clusterapi.local.install.InstallLayout;
 import io.clusterapi.local.install.Installation;
 import io.clusterapi.local.install.Systemd;
 import io.clusterapi.local.settings.SettingsFile;
+import io.clusterapi.local.terminal.Terminal;
 import io.clusterapi.local.upgrade.UpgradeRecord;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -88,12 +89,10 @@ final class RunCommand implements Callable<Integer> {
               .formatted(options.state().root(), CloudChoice.of(options).adjective()),
           "Check that its disk is mounted, and run: sudo capi install");
     }
-    installation
-        .findUnappliedChange()
-        .ifPresent(change -> System.err.println("warning: " + change));
+    installation.findUnappliedChange().ifPresent(change -> Terminal.error("warning: " + change));
     ChildSettings process = new ProcessDescriptions(options).prepare(component);
     new ProcessRecord(process.name(), script.get(), process.port()).write(process.recordFile());
-    capi.terminal().line(ExecScript.render(process));
+    capi.terminal().data(ExecScript.render(process));
     return 0;
   }
 

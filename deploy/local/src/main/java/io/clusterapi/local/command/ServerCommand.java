@@ -12,6 +12,7 @@ import io.clusterapi.local.server.Membership;
 import io.clusterapi.local.server.ServerJoin;
 import io.clusterapi.local.settings.SettingsFile;
 import io.clusterapi.local.terminal.ShellWord;
+import io.clusterapi.local.terminal.Terminal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -34,10 +35,10 @@ final class ServerCommand {
       mixinStandardHelpOptions = true)
   void invite(@Parameters(paramLabel = "FILE", description = "The file to create.") Path file) {
     String key =
-        new ServerJoin(installation(), InstallCommand.steps(), System.err::println).invite(file);
-    System.err.printf(
-        "Wrote %s. With its key, it gives full access. Copy it to each new server, and run there:%n  sudo capi server join %s --address ADDRESS%n",
-        file, ShellWord.of(file.getFileName()));
+        new ServerJoin(installation(), InstallCommand.steps(), Terminal::error).invite(file);
+    Terminal.error(
+        "Wrote %s. With its key, it gives full access. Copy it to each new server, and run there:%n  sudo capi server join %s --address ADDRESS"
+            .formatted(file, ShellWord.of(file.getFileName())));
     capi.terminal().line(key);
   }
 

@@ -2,6 +2,7 @@ package io.clusterapi.local.distribution;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.clusterapi.local.terminal.Terminal;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -127,7 +128,7 @@ public record DebianPackage(String version, Platform platform) {
 
     @Override
     public void warn(String message) {
-      System.err.println("warning: " + message);
+      Terminal.error("warning: " + message);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.clusterapi.local.terminal;
 
+import io.clusterapi.text.TerminalText;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,7 +25,7 @@ public final class LiveBlock {
     StringBuilder text = new StringBuilder();
     toTop(text);
     for (String line : shown) {
-      text.append(ESCAPE).append("2K").append(fit(line, terminal.columns())).append('\n');
+      text.append(ESCAPE).append("2K").append(render(line)).append('\n');
     }
     for (int left = shown.size(); left < drawn; left++) {
       text.append(ESCAPE).append("2K\n");
@@ -41,9 +42,13 @@ public final class LiveBlock {
     StringBuilder text = new StringBuilder();
     toTop(text);
     text.append(ESCAPE).append('J');
-    lines.forEach(line -> text.append(fit(line, terminal.columns())).append('\n'));
+    lines.forEach(line -> text.append(render(line)).append('\n'));
     drawn = 0;
     print(text);
+  }
+
+  private String render(String line) {
+    return fit(TerminalText.renderLine(line), terminal.columns());
   }
 
   private void toTop(StringBuilder text) {

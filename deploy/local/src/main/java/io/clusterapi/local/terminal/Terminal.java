@@ -1,5 +1,6 @@
 package io.clusterapi.local.terminal;
 
+import io.clusterapi.text.TerminalText;
 import java.io.PrintStream;
 import java.util.Map;
 
@@ -29,9 +30,19 @@ public record Terminal(PrintStream out, boolean live, boolean color, int columns
         Integer.getInteger("capi.rows", 24));
   }
 
-  /** Prints a line. */
+  /** Prints a line for people, with its control characters escaped. */
   public void line(String text) {
+    out.println(TerminalText.render(text));
+  }
+
+  /** Prints JSON, YAML, a script or a path exactly. */
+  public void data(String text) {
     out.println(text);
+  }
+
+  /** As {@link #line}, on the standard error. */
+  public static void error(String text) {
+    System.err.println(TerminalText.render(text));
   }
 
   /** Prints a text in lines of the terminal's width, broken between words and indented. */
@@ -64,6 +75,6 @@ public record Terminal(PrintStream out, boolean live, boolean color, int columns
   }
 
   private String paint(String code, String text) {
-    return color ? "\u001b[" + code + "m" + text + "\u001b[0m" : text;
+    return color ? TerminalText.paint(code, text) : text;
   }
 }

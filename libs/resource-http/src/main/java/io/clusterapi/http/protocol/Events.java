@@ -112,21 +112,24 @@ public final class Events {
     for (ObjectNode event : sorted(group, events)) {
       ObjectNode row = rows.addObject();
       JsonNode about = event.path(objectField(group));
-      row.putArray("cells")
-          .add(Age.of(last(group, event), now))
-          .add(event.path("type").asText())
-          .add(event.path("reason").asText())
-          .add(
-              about.path("kind").asText().toLowerCase(java.util.Locale.ROOT)
-                  + "/"
-                  + about.path("name").asText())
-          .add(event.path(core ? "reportingComponent" : "reportingController").asText())
-          .add(event.path(core ? "message" : "note").asText().strip())
-          .add(
-              Age.of(
-                  event.path(core ? "firstTimestamp" : "deprecatedFirstTimestamp").asText(), now))
-          .add(event.path(core ? "count" : "deprecatedCount").asLong())
-          .add(event.path("metadata").path("name").asText());
+      ArrayNode cells =
+          JSON.arrayNode()
+              .add(Age.of(last(group, event), now))
+              .add(event.path("type").asText())
+              .add(event.path("reason").asText())
+              .add(
+                  about.path("kind").asText().toLowerCase(java.util.Locale.ROOT)
+                      + "/"
+                      + about.path("name").asText())
+              .add(event.path(core ? "reportingComponent" : "reportingController").asText())
+              .add(event.path(core ? "message" : "note").asText().strip())
+              .add(
+                  Age.of(
+                      event.path(core ? "firstTimestamp" : "deprecatedFirstTimestamp").asText(),
+                      now))
+              .add(event.path(core ? "count" : "deprecatedCount").asLong())
+              .add(event.path("metadata").path("name").asText());
+      Tables.setCells(row, cells);
       if (include == IncludeObject.OBJECT) {
         row.set("object", event);
       } else if (include == IncludeObject.METADATA) {

@@ -3,6 +3,7 @@ package io.clusterapi.http.protocol;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.text.ControlCharacters;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
@@ -81,7 +82,25 @@ public final class ResponseWriter {
     response.setStatusCode(failure.code());
     response.putHeader("Cache-Control", "no-cache, private");
     response.putHeader("Content-Type", representation.contentType());
-    response.end(encode(failure.status(), representation));
+    response.end(encode(escapeMessages(failure.status()), representation));
+  }
+
+  /** kubectl prints these texts of a Status as they are, and they may quote the request. */
+  static ObjectNode escapeMessages(ObjectNode status) {
+    ObjectNode shown = status.deepCopy();
+    escape(shown, "message");
+    escape(shown.path("details"), "name");
+    for (JsonNode cause : shown.at("/details/causes")) {
+      escape(cause, "message");
+      escape(cause, "field");
+    }
+    return shown;
+  }
+
+  private static void escape(JsonNode parent, String field) {
+    if (parent instanceof ObjectNode object && object.path(field).isTextual()) {
+      object.put(field, ControlCharacters.escapeInLines(object.path(field).asText()));
+    }
   }
 
   private static int entries(JsonNode body) {
@@ -97,14 +116,15 @@ public final class ResponseWriter {
   /** A quoted string of RFC 7234: no line breaks, no control characters, ASCII. */
   private static String quoted(String text) {
     StringBuilder quoted = new StringBuilder("\"");
-    text.chars()
+    ControlCharacters.escape(text)
+        .chars()
         .limit(512)
         .forEach(
             c -> {
               if (c == '"' || c == '\\') {
                 quoted.append('\\');
               }
-              quoted.append(c < 0x20 || c > 0x7e ? '?' : (char) c);
+              quoted.append(c > 0x7e ? '?' : (char) c);
             });
     return quoted.append('"').toString();
   }

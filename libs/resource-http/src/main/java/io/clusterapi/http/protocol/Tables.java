@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Column;
 import io.clusterapi.model.Kind;
+import io.clusterapi.text.ControlCharacters;
 import java.time.Instant;
 import java.util.List;
 
@@ -70,17 +71,26 @@ public final class Tables {
   public static ObjectNode row(
       Kind kind, ObjectNode stored, ObjectNode served, IncludeObject include, Instant now) {
     ObjectNode row = JSON.objectNode();
-    ArrayNode cells = row.putArray("cells");
+    ArrayNode cells = JSON.arrayNode();
     cells.add(stored.path("metadata").path("name").asText());
     for (Column column : kind.columns()) {
       cells.add(cell(column, stored, now));
     }
+    setCells(row, cells);
     if (include == IncludeObject.OBJECT) {
       row.set("object", served);
     } else if (include == IncludeObject.METADATA) {
       row.set("object", metadataOnly(served));
     }
     return row;
+  }
+
+  /** Clients print cells as they are, so their control characters are escaped. */
+  static void setCells(ObjectNode row, ArrayNode cells) {
+    ArrayNode shown = row.putArray("cells");
+    for (JsonNode cell : cells) {
+      shown.add(cell.isTextual() ? JSON.textNode(ControlCharacters.escape(cell.asText())) : cell);
+    }
   }
 
   /** The {@code PartialObjectMetadata} of an object. */

@@ -8,6 +8,7 @@ import io.clusterapi.http.protocol.ApiPath;
 import io.clusterapi.http.protocol.Events;
 import io.clusterapi.http.protocol.ListOptions;
 import io.clusterapi.http.protocol.Representation;
+import io.clusterapi.http.protocol.ResponseWriter;
 import io.clusterapi.http.protocol.Tables;
 import io.clusterapi.http.protocol.Tables.IncludeObject;
 import io.clusterapi.model.Mapper;
@@ -76,7 +77,7 @@ final class EventWatch {
     }
     response.closeHandler(gone -> closeSources());
     response.exceptionHandler(gone -> closeSources());
-    warnings.forEach(warning -> response.headers().add("Warning", "299 - \"" + warning + "\""));
+    warnings.forEach(warning -> ResponseWriter.warn(response, warning));
     response.putHeader("Content-Type", representation.contentType());
     response.putHeader("Cache-Control", "no-cache, private");
     response.setChunked(true);

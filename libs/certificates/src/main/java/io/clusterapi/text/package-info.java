@@ -1,0 +1,2 @@
+/** Keeps the control characters of users' values from acting in terminals and logs. */
+package io.clusterapi.text;
