@@ -50,7 +50,8 @@ public final class FurtherReplicas {
             new ChildSettings(
                 replica.id(),
                 // Only the first replica writes a class-data archive.
-                Program.of(service, options).command(options.withTraining(false), List.of()),
+                Program.of(service, options)
+                    .command(options.withTraining(false), replica.prepareCrashLog(state)),
                 environment,
                 null,
                 replica.log(state),

@@ -17,6 +17,16 @@ public final class JvmOptions {
     return service(javaVersion, CompilerTier.C1);
   }
 
+  /**
+   * Makes the JVM copy its own messages to a file. By it, the next process recognizes a record that
+   * exhausted the heap (ADR 0091).
+   *
+   * @param file one for each process, in a directory that outlasts a restart
+   */
+  public static List<String> crashLog(String file) {
+    return List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:+LogVMOutput", "-XX:LogFile=" + file);
+  }
+
   static List<String> service(int javaVersion, CompilerTier compiler) {
     List<String> options = new ArrayList<>(JavaCommand.LOCALE);
     options.add("-XX:+UseSerialGC");

@@ -7,6 +7,7 @@ import io.clusterapi.embedded.KafkaSettings;
 import io.clusterapi.embedded.PostgresSettings;
 import io.clusterapi.embedded.StopSignal;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -57,10 +58,13 @@ public record ProcessDescriptions(Options options) {
   ChildSettings program(
       Component component, Map<String, String> settings, List<String> jvmOptions) {
     boolean simulator = component == Component.SIMULATOR;
+    List<String> ofService =
+        new ArrayList<>(new Replica(component, 1).prepareCrashLog(options.state()));
+    ofService.addAll(jvmOptions);
     return new ChildSettings(
         component.id(),
         Program.of(component, options)
-            .command(options, simulator ? asProperties(settings) : jvmOptions),
+            .command(options, simulator ? asProperties(settings) : ofService),
         simulator ? Map.of() : settings,
         null,
         options.state().log(component),

@@ -78,6 +78,16 @@ public record Replica(Component service, int number) {
     return state.run().resolve(id() + ".port");
   }
 
+  /** The JVM options by which its next process learns why the last one ended. */
+  List<String> prepareCrashLog(StateFolder state) {
+    try {
+      Files.createDirectories(state.run());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return JvmOptions.crashLog(state.run().resolve(id() + ".jvm").toString());
+  }
+
   Path recordFile(StateFolder state) {
     return state.run().resolve(id() + ".process");
   }

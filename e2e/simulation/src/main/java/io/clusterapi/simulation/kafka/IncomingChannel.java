@@ -1,5 +1,6 @@
 package io.clusterapi.simulation.kafka;
 
+import io.clusterapi.schemas.kafka.DeadLetterHeaders;
 import io.clusterapi.simulation.fault.Faults;
 import io.clusterapi.simulation.fault.Faults.Fault;
 import io.clusterapi.simulation.kernel.VirtualProcess;
@@ -169,8 +170,20 @@ public final class IncomingChannel {
     }
     Object payload = wanted == ConsumerRecords.class ? records : raw(records.iterator().next());
     return ((Uni<?>) call(payload))
+        .onFailure(failure -> payload instanceof ConsumerRecord)
+        .recoverWithUni(failure -> reject(records.iterator().next(), failure))
         .subscribeAsCompletionStage()
         .thenCompose(done -> commitBehind(records));
+  }
+
+  /** The failure strategy of the one channel that takes single records. */
+  private <T> Uni<T> reject(ConsumerRecord<String, byte[]> record, Throwable failure) {
+    log.append(
+        record.topic() + ".dlq",
+        record.key(),
+        record.value(),
+        DeadLetterHeaders.of(record, String.valueOf(failure.getMessage())));
+    return Uni.createFrom().nullItem();
   }
 
   private static ConsumerRecord<byte[], byte[]> raw(ConsumerRecord<String, byte[]> record) {

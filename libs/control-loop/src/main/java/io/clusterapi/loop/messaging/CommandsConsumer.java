@@ -6,6 +6,7 @@ import io.clusterapi.loop.plan.CommandHandler;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.loop.trace.Traces;
 import io.clusterapi.schemas.EventCodec;
+import io.clusterapi.schemas.kafka.CrashGuard;
 import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;
@@ -100,7 +101,7 @@ public class CommandsConsumer implements HealthIndicator {
     for (ConsumerRecord<String, byte[]> record : records) {
       Uni<Void> one;
       try {
-        one = take(record);
+        one = CrashGuard.ofProcess().read(record, () -> take(record));
       } catch (RuntimeException e) {
         one = deadLetters.send(record, e.getMessage());
       }
@@ -130,6 +131,8 @@ public class CommandsConsumer implements HealthIndicator {
     C typed = handler.command().cast(command);
     Placement.require(ownership, handler.clusterKey(typed), record);
     return queue.command(
-        handler.clusterKey(typed), handler.id(typed), snapshot -> handler.apply(typed, snapshot));
+        handler.clusterKey(typed),
+        handler.id(typed),
+        snapshot -> CrashGuard.ofProcess().read(record, () -> handler.apply(typed, snapshot)));
   }
 }

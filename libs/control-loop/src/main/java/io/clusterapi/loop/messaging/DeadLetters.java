@@ -3,6 +3,7 @@ package io.clusterapi.loop.messaging;
 import io.clusterapi.model.redaction.TextRedaction;
 import io.clusterapi.schemas.Topic;
 import io.clusterapi.schemas.Topics;
+import io.clusterapi.schemas.kafka.DeadLetterHeaders;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.Startup;
@@ -54,11 +55,8 @@ public class DeadLetters {
         "record %s-%d@%d copied to %s: %s",
         record.topic(), record.partition(), record.offset(), target, reason);
     counter.increment();
-    RecordHeaders headers = new RecordHeaders(record.headers().toArray());
-    header(headers, "dead-letter-reason", TextRedaction.redact(String.valueOf(reason)));
-    header(headers, "dead-letter-topic", record.topic());
-    header(headers, "dead-letter-partition", Integer.toString(record.partition()));
-    header(headers, "dead-letter-offset", Long.toString(record.offset()));
+    RecordHeaders headers =
+        DeadLetterHeaders.of(record, TextRedaction.redact(String.valueOf(reason)));
     return put(target, record, record.value(), headers)
         .onFailure(failure -> Relay.isRefused(failure) && record.value() != null)
         .recoverWithUni(

@@ -14,6 +14,7 @@ import io.clusterapi.schemas.EventCodec;
 import io.clusterapi.schemas.RecordKey;
 import io.clusterapi.schemas.Topic;
 import io.clusterapi.schemas.Topics;
+import io.clusterapi.schemas.kafka.CrashGuard;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
@@ -123,7 +124,7 @@ public class StatesConsumer implements HealthIndicator {
     List<Uni<Void>> unreadable = new ArrayList<>();
     for (ConsumerRecord<String, byte[]> record : records) {
       try {
-        ReceivedState received = read(record);
+        ReceivedState received = CrashGuard.ofProcess().read(record, () -> read(record));
         notices.received(received);
         if (definition.usesKind(received.topic(), received.key().kind())) {
           read.add(new Read(record, received));

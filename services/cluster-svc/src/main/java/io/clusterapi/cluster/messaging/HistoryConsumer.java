@@ -12,6 +12,7 @@ import io.clusterapi.loop.messaging.RecordSampler;
 import io.clusterapi.loop.messaging.SchemaLearning;
 import io.clusterapi.loop.persistence.Refusals;
 import io.clusterapi.schemas.EventCodec;
+import io.clusterapi.schemas.kafka.CrashGuard;
 import io.quarkus.runtime.StartupEvent;
 import io.smallrye.mutiny.Uni;
 import jakarta.annotation.PreDestroy;
@@ -116,7 +117,7 @@ public class HistoryConsumer implements HealthIndicator {
     List<Uni<Void>> steps = new ArrayList<>();
     for (ConsumerRecord<String, byte[]> record : records) {
       try {
-        batch.add(new Read(record, read(record)));
+        batch.add(new Read(record, CrashGuard.ofProcess().read(record, () -> read(record))));
       } catch (RuntimeException e) {
         steps.add(deadLetters.send(record, e.getMessage()));
       }

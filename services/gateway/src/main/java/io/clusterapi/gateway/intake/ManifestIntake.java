@@ -16,6 +16,7 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
 import io.clusterapi.schemas.CloudEvents;
 import io.clusterapi.schemas.EventCodec;
+import io.clusterapi.schemas.kafka.CrashGuard;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.reactive.messaging.kafka.api.OutgoingKafkaRecordMetadata;
 import io.vertx.core.Future;
@@ -86,7 +87,20 @@ public class ManifestIntake {
 
   @Incoming("manifests")
   Uni<Void> receive(ConsumerRecord<byte[], byte[]> record) {
-    return Uni.createFrom().completionStage(() -> answer(record).toCompletionStage());
+    return Uni.createFrom().completionStage(() -> answerGuarded(record).toCompletionStage());
+  }
+
+  /** The connector makes a dead letter of a record whose future fails. */
+  private Future<Void> answerGuarded(ConsumerRecord<byte[], byte[]> record) {
+    CrashGuard.Reading reading;
+    try {
+      reading = CrashGuard.ofProcess().begin(record);
+    } catch (CrashGuard.FatalRecord e) {
+      ApiFailure failure = ApiFailure.of(413, "RequestEntityTooLarge", e.getMessage());
+      return publish(record, Submission.refuseUnread(record, failure))
+          .compose(published -> Future.failedFuture(e));
+    }
+    return Future.succeededFuture(record).compose(this::answer).andThen(ended -> reading.close());
   }
 
   private Future<Void> answer(ConsumerRecord<byte[], byte[]> record) {

@@ -118,15 +118,22 @@ record Submission(
   static ManifestResult refuse(
       ConsumerRecord<byte[], byte[]> record, EventCodec codec, ApiFailure failure) {
     String id = header(record, SubmissionHeaders.ID);
-    boolean deletes = header(record, SubmissionHeaders.ACTION).equalsIgnoreCase("delete");
-    ManifestAction action = deletes ? ManifestAction.DELETE : ManifestAction.APPLY;
     try {
       ManifestSubmitted fields = decode(record.value(), codec);
       return Results.refuseWhole(
           id(record, fields.getId().isEmpty() ? id : fields.getId()), fields.getAction(), failure);
     } catch (Unreadable notAvro) {
-      return Results.refuseWhole(id(record, id), action, failure);
+      return refuseUnread(record, failure);
     }
+  }
+
+  /** As {@link #refuse}, by the key and the headers alone. */
+  static ManifestResult refuseUnread(ConsumerRecord<byte[], byte[]> record, ApiFailure failure) {
+    boolean deletes = header(record, SubmissionHeaders.ACTION).equalsIgnoreCase("delete");
+    return Results.refuseWhole(
+        id(record, header(record, SubmissionHeaders.ID)),
+        deletes ? ManifestAction.DELETE : ManifestAction.APPLY,
+        failure);
   }
 
   private static ManifestSubmitted decode(byte[] value, EventCodec codec) {
