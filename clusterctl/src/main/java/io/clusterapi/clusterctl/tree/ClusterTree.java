@@ -6,6 +6,7 @@ import io.clusterapi.clusterctl.tree.TreeNode.Counters;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.ManagedService;
 import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.conditions.Publication;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Arranges a cluster's objects like upstream's {@code describe cluster}: Cluster, infrastructure,
@@ -87,7 +89,49 @@ public final class ClusterTree {
     if (!addons.isEmpty()) {
       all.add(TreeNode.virtual("Add-ons", sorted(addons.stream().map(this::leaf).toList())));
     }
+    unpublished().ifPresent(all::add);
     return node(objects.cluster(), false, all);
+  }
+
+  /** Objects that other services may not know. The tree could otherwise group or omit them. */
+  private Optional<TreeNode> unpublished() {
+    List<TreeNode> nodes =
+        Stream.of(
+                List.of(objects.cluster()),
+                objects.infrastructure().stream().toList(),
+                objects.controlPlane().stream().toList(),
+                objects.machineDeployments(),
+                objects.machinePools(),
+                objects.machineSets(),
+                objects.machines(),
+                objects.referenced())
+            .flatMap(List::stream)
+            .flatMap(
+                object ->
+                    Rows.condition(object, Publication.TYPE)
+                        .filter(found -> Publication.TOO_LARGE.equals(found.getReason()))
+                        .map(found -> leaf(object, found))
+                        .stream())
+            .distinct()
+            .limit(MOST_LINES)
+            .toList();
+    return nodes.isEmpty()
+        ? Optional.empty()
+        : Optional.of(TreeNode.virtual("Too large to publish", nodes));
+  }
+
+  private static TreeNode leaf(ObjectNode object, Condition condition) {
+    return new TreeNode(
+        object.path("kind").asText(),
+        object.path("metadata").path("namespace").asText(""),
+        Rows.name(object),
+        Rows.label(object),
+        deleting(object),
+        Counters.NONE,
+        Optional.of(condition),
+        condition.getMessage(),
+        List.of(),
+        List.of());
   }
 
   TreeNode leaf(ObjectNode object) {

@@ -16,11 +16,15 @@ import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.eclipse.microprofile.reactive.messaging.Message;
 
 /** A producer of one service. It sends in order, and waits while the broker is down. */
 public final class OutgoingChannel {
+  /** The default of Kafka's producer. Only the channel of the dead letters raises it. */
+  private static final int MAX_REQUEST_BYTES = 1 << 20;
+
   private final Log log;
   private final Faults faults;
   private final String name;
@@ -43,6 +47,11 @@ public final class OutgoingChannel {
   }
 
   public Uni<Void> send(Message<?> message) {
+    if (message.getPayload() instanceof byte[] value
+        && value.length > MAX_REQUEST_BYTES
+        && !name.equals("dead-letters")) {
+      return Uni.createFrom().failure(new RecordTooLargeException(value.length + " bytes"));
+    }
     return Uni.createFrom()
         .emitter(
             answer -> {

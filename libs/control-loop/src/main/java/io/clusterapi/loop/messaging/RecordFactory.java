@@ -2,6 +2,7 @@ package io.clusterapi.loop.messaging;
 
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import io.clusterapi.events.Act;
@@ -27,6 +28,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +53,8 @@ final class RecordFactory {
   private final String service;
   private final EventCodec codec;
   private final Map<Class<?>, Published<?>> published = new HashMap<>();
+
+  private record State(Topic topic, SpecificRecord record, int part) {}
 
   RecordFactory(ServiceDefinition definition, EventCodec codec) {
     this.service = definition.name();
@@ -83,6 +87,14 @@ final class RecordFactory {
                   Optional.empty(),
                   Optional.empty()));
     };
+  }
+
+  /** The bytes of each whole state of an object, by topic. */
+  Map<String, Integer> measure(StoredResource resource) {
+    Map<String, Integer> sizes = new LinkedHashMap<>();
+    states(resource, List.of(), true)
+        .forEach(state -> sizes.put(state.topic().name(), encode(state).length));
+    return sizes;
   }
 
   /** The topics on which a service publishes its API objects. */
@@ -175,8 +187,6 @@ final class RecordFactory {
   private List<Outgoing> state(JournalEntry entry) {
     StoredResource resource = entry.resource();
     Published<?> row = published.get(resource.kind().type());
-    Meta meta = Metas.of(resource);
-    List<Act> acts = Metas.acts(entry.acts());
     List<Outgoing> records = new ArrayList<>();
     if (entry.formerCluster() != null) {
       // It joined a cluster, and its key changed: a tombstone ends the state under the old key.
@@ -186,6 +196,22 @@ final class RecordFactory {
       topics(row)
           .forEach(topic -> records.add(outgoing(entry, topic.name(), old, null, "tombstone", 9)));
     }
+    // An earlier release may have left out the record that announced the deletion.
+    boolean declared =
+        (entry.aspects() & JournalEntry.DESIRED) != 0 || isLargeAndDeleting(resource);
+    states(resource, Metas.acts(entry.acts()), declared)
+        .forEach(state -> records.add(send(entry, state)));
+    return records;
+  }
+
+  private static boolean isLargeAndDeleting(StoredResource resource) {
+    JsonNode object = resource.object();
+    return object.path("metadata").hasNonNull("deletionTimestamp") && RecordSizes.isLarge(object);
+  }
+
+  private List<State> states(StoredResource resource, List<Act> acts, boolean declared) {
+    Published<?> row = published.get(resource.kind().type());
+    Meta meta = Metas.of(resource);
     if (row == null) {
       ResourceChanged changed =
           ResourceChanged.newBuilder()
@@ -194,19 +220,17 @@ final class RecordFactory {
               .setDigest(digest(resource))
               .setType(resource.object().path("type").asText(""))
               .build();
-      records.add(send(entry, Topics.RESOURCE_CHANGED, changed, 0));
-      return records;
+      return List.of(new State(Topics.RESOURCE_CHANGED, changed, 0));
     }
-    if ((entry.aspects() & JournalEntry.DESIRED) != 0) {
-      records.add(
-          send(entry, row.desiredTopic(), map(row, row.desired(), resource, meta, acts), 0));
+    List<State> states = new ArrayList<>();
+    if (declared) {
+      states.add(new State(row.desiredTopic(), map(row, row.desired(), resource, meta, acts), 0));
     }
     // The observed state has labels and deletion too, so it follows every change.
     if (row.observedTopic() != null && resource.object().has("status")) {
-      records.add(
-          send(entry, row.observedTopic(), map(row, row.observed(), resource, meta, acts), 1));
+      states.add(new State(row.observedTopic(), map(row, row.observed(), resource, meta, acts), 1));
     }
-    return records;
+    return states;
   }
 
   private List<Outgoing> tombstones(JournalEntry entry) {
@@ -246,14 +270,18 @@ final class RecordFactory {
     return typed.map(Mapper.fromTree(resource.object(), row.type()), meta, acts);
   }
 
-  private Outgoing send(JournalEntry entry, Topic topic, SpecificRecord state, int part) {
+  private Outgoing send(JournalEntry entry, State state) {
     return outgoing(
         entry,
-        topic.name(),
+        state.topic().name(),
         key(entry.resource()),
-        codec.encode(RecordMessages.redact(state)),
-        state.getSchema().getFullName(),
-        part);
+        RecordShortening.fit(encode(state), codec),
+        state.record().getSchema().getFullName(),
+        state.part());
+  }
+
+  private byte[] encode(State state) {
+    return codec.encode(RecordMessages.redact(state.record()));
   }
 
   private Outgoing outgoing(

@@ -30,7 +30,7 @@ final class EventHandler {
   private static final Pattern TROUBLE =
       Pattern.compile(
           ".*(Failed|Warning|Broken|Vanished|Drifted|NotFound|DoesNotExist|NotHealthy|ConnectionDown).*"
-              + "|DeadlineExceeded|PolicyConflict");
+              + "|DeadlineExceeded|PolicyConflict|RecordTooLarge");
 
   private final EventLog log;
   private final String service;

@@ -13,6 +13,7 @@ import io.clusterapi.http.tls.InternalTls;
 import io.clusterapi.loop.leadership.LeaderAddress;
 import io.clusterapi.loop.leadership.Leadership;
 import io.clusterapi.loop.leadership.Ownership;
+import io.clusterapi.loop.messaging.RecordSizes;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.loop.persistence.history.EventLog;
 import io.clusterapi.loop.plan.ServiceDefinition;
@@ -116,7 +117,8 @@ public class ResourceRoutes {
             events,
             service.name(),
             Kinds.ownedBy(service.owner()),
-            rules.isResolvable() ? rules.get() : new ModelRules(),
+            new PublishableRules(
+                rules.isResolvable() ? rules.get() : new ModelRules(), new RecordSizes(service)),
             guard,
             InternalToken.read(tokenFile),
             maxBody,

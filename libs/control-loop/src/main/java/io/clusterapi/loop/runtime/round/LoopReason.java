@@ -12,5 +12,6 @@ public enum LoopReason implements Reason {
   ConditionTurned,
   FollowsWhatIsKnown,
   OperationSucceeded,
-  InternalError
+  InternalError,
+  RecordTooLarge
 }

@@ -56,6 +56,7 @@ public final class PlanningRound {
   private final RoundFaults faults = new RoundFaults();
   private final RoundEffects effects;
   private final FeatureGate gate;
+  private final SizeCondition sizes;
   private final List<Change> given = new ArrayList<>();
   private int plans;
 
@@ -78,6 +79,7 @@ public final class PlanningRound {
       WorkingSnapshot snapshot,
       Features features) {
     this.gate = new FeatureGate(features, snapshot.featureLevel());
+    this.sizes = new SizeCondition(definition);
     this.definition = definition;
     this.controllers = controllers;
     this.snapshot = snapshot;
@@ -329,12 +331,17 @@ public final class PlanningRound {
   private <T extends HasMetadata> List<Change> plan(Controller<T> controller, LoadedObject held) {
     String uid = held.stored().uid();
     plans++;
+    ObjectNode stored = held.stored().object();
     ResourcePlan<T> plan;
+    SizeCondition.Checked next;
     try {
-      T copy = Mapper.fromTree(FailureCondition.without(held.stored().object()), controller.type());
+      T copy =
+          Mapper.fromTree(
+              SizeCondition.without(FailureCondition.without(stored)), controller.type());
       plan = controller.plan(copy, snapshot);
       gate.check(plan.next(), snapshot);
       gate.check(plan.effects(), snapshot);
+      next = sizes.check(held.stored().kind(), stored, plan, snapshot.now());
     } catch (RuntimeException e) {
       faults.addFailure(
           held.stored().kind().kind(),
@@ -357,10 +364,10 @@ public final class PlanningRound {
     effects.clearWatchRequests(uid);
     changes.addAll(effects.applyAll(plan.effects().subList(applied, plan.effects().size()), uid));
     snapshot
-        .update(plan.next())
+        .update(next.object())
         .ifPresent(
             changed -> {
-              effects.note(uid, plan.notes());
+              effects.note(uid, next.notes());
               // An object that changed its own spec (an endpoint, a providerID) is planned once
               // more. Otherwise its observedGeneration would lag until the next change.
               boolean grew =
@@ -368,6 +375,12 @@ public final class PlanningRound {
                       .getMetadata()
                       .getGeneration()
                       .equals(changed.getMetadata().getGeneration());
+              // So is one that has become large, since its records have not been measured.
+              grew |=
+                  snapshot
+                      .held(uid)
+                      .filter(now -> SizeCondition.hasBecomeLarge(stored, now.stored().object()))
+                      .isPresent();
               changes.add(effects.modification(Optional.of(held), changed, grew ? "" : uid));
               changes.addAll(effects.collectOrphans(uid));
             });

@@ -1,6 +1,5 @@
-package io.clusterapi.http.serving;
+package io.clusterapi.http.tls;
 
-import io.clusterapi.http.tls.InternalTls;
 import io.quarkus.vertx.http.HttpServerOptionsCustomizer;
 import io.vertx.core.http.HttpServerOptions;
 import jakarta.inject.Singleton;
