@@ -4,6 +4,7 @@ import io.clusterapi.schemas.EventCodec;
 import io.clusterapi.schemas.KnownSchemas;
 import io.clusterapi.schemas.Topic;
 import io.clusterapi.schemas.Topics;
+import io.clusterapi.schemas.kafka.CrashGuard;
 import io.clusterapi.schemas.kafka.LeaderEpochs;
 import io.clusterapi.schemas.kafka.SchemaTopic;
 import java.time.Duration;
@@ -134,7 +135,7 @@ public final class Mirror implements AutoCloseable {
 
   private void copyUntilClosed(
       KafkaConsumer<byte[], byte[]> consumer, KafkaProducer<byte[], byte[]> producer)
-      throws TimeoutException, InterruptedException {
+      throws ExecutionException, TimeoutException, InterruptedException {
     long resumeAt = System.nanoTime();
     while (closed.getCount() > 0) {
       if (System.nanoTime() - resumeAt >= 0) {
@@ -155,6 +156,7 @@ public final class Mirror implements AutoCloseable {
           resumeAt = System.nanoTime() + PAUSE.toNanos();
         }
       }
+      batch.fatal.send(client);
       batch.commit(consumer, producer);
     }
   }
@@ -176,6 +178,7 @@ public final class Mirror implements AutoCloseable {
   private final class Batch {
     private final List<ProducerRecord<byte[], byte[]>> copies = new ArrayList<>();
     private final Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
+    private final FatalRecords fatal = new FatalRecords();
     private int unreadable;
 
     /** Adds all records of a partition, or none. */
@@ -189,15 +192,19 @@ public final class Mirror implements AutoCloseable {
       // A copy that somebody else has created may have fewer partitions.
       int number = partition.partition() % producer.partitionsFor(copy).size();
       List<ProducerRecord<byte[], byte[]>> converted = new ArrayList<>();
+      FatalRecords found = new FatalRecords();
       String reason = "";
       for (ConsumerRecord<byte[], byte[]> record : records) {
         try {
-          byte[] value = record.value() == null ? null : format.convert(topic, record.value());
+          byte[] value = record.value() == null ? null : format.convert(topic, record);
           converted.add(
               new ProducerRecord<>(
                   copy, number, record.timestamp(), record.key(), value, record.headers()));
         } catch (EventCodec.UnreadableEvent e) {
           reason = "offset %d: %s".formatted(record.offset(), e.getMessage());
+        } catch (CrashGuard.FatalRecord e) {
+          reason = "offset %d: %s".formatted(record.offset(), e.getMessage());
+          found.add(record, e.getMessage());
         }
       }
       if (converted.size() < records.size()) {
@@ -207,6 +214,7 @@ public final class Mirror implements AutoCloseable {
                 .formatted(records.size() - converted.size(), partition, reason));
       }
       copies.addAll(converted);
+      fatal.addAll(found);
       // By the epoch, the next consumer finds where a log was truncated meanwhile.
       var last = records.get(records.size() - 1);
       offsets.put(partition, new OffsetAndMetadata(last.offset() + 1, last.leaderEpoch(), ""));

@@ -2,7 +2,9 @@ package io.clusterapi.mirror;
 
 import io.clusterapi.schemas.EventCodec;
 import io.clusterapi.schemas.Topic;
+import io.clusterapi.schemas.kafka.CrashGuard;
 import java.nio.ByteBuffer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /** Replaces the header of a value: a zero byte and the schema's ID, in place of its fingerprint. */
 final class WireFormat {
@@ -20,10 +22,14 @@ final class WireFormat {
    * The body stays as it is, so it keeps the fields that only a newer build knows.
    *
    * @throws EventCodec.UnreadableEvent if the value is no record of this topic
+   * @throws CrashGuard.FatalRecord if reading the value would crash the process
    */
-  byte[] convert(Topic topic, byte[] value) throws Registry.Failure, InterruptedException {
+  byte[] convert(Topic topic, ConsumerRecord<byte[], byte[]> record)
+      throws Registry.Failure, InterruptedException {
+    byte[] value = record.value();
+    Class<?> type = CrashGuard.ofProcess().read(record, () -> codec.decode(value).getClass());
     // A broken value would stop every consumer of the copy.
-    if (!topic.records().contains(codec.decode(value).getClass())) {
+    if (!topic.records().contains(type)) {
       throw new EventCodec.UnreadableEvent("the record belongs to another topic");
     }
     int id = registry.register(MirrorSettings.copyOf(topic.name()), codec.findWriter(value));

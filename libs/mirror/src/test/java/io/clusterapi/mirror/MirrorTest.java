@@ -11,6 +11,7 @@ import io.clusterapi.schemas.CloudEvents;
 import io.clusterapi.schemas.Topic;
 import io.clusterapi.schemas.TopicCreation;
 import io.clusterapi.schemas.Topics;
+import io.clusterapi.schemas.kafka.CrashGuard;
 import io.clusterapi.schemas.kafka.SchemaTopic;
 import io.clusterapi.simulator.Simulator;
 import io.clusterapi.simulator.SimulatorSettings;
@@ -33,7 +34,10 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -99,13 +103,54 @@ class MirrorTest {
 
         Schema newer = addField(ResourceChanged.getClassSchema());
         new SchemaTopic(client).publish(List.of(newer), PATIENCE);
+        blameTwice(producer, "fatal", encode(newer));
         send(producer, STATES, "c", encode(newer));
         try (Mirror mirror = startMirror()) {
           assertThat(awaitKeys(consumer, 4)).containsExactly("a", "a", "b", "c");
           assertThat(seen.get(3).value().get("later")).hasToString("sample");
-          assertThat(mirror.skipped()).isZero();
+          await().until(() -> mirror.skipped() == 1);
+          assertThat(readDeadLetter().key()).isEqualTo("fatal");
         }
       }
+    }
+  }
+
+  /** Publishes a valid record as if it had crashed two processes. */
+  private static void blameTwice(KafkaProducer<String, byte[]> producer, String key, byte[] value)
+      throws Exception {
+    RecordMetadata stored = producer.send(new ProducerRecord<>(STATES.name(), 1, key, value)).get();
+    ConsumerRecord<String, byte[]> record =
+        new ConsumerRecord<>(
+            STATES.name(),
+            1,
+            stored.offset(),
+            stored.timestamp(),
+            TimestampType.CREATE_TIME,
+            0,
+            0,
+            key,
+            value,
+            new RecordHeaders(),
+            Optional.empty());
+    for (int crash = 0; crash < 2; crash++) {
+      CrashGuard.ofProcess().begin(record);
+      CrashGuard.ofProcess().blameReadings();
+    }
+  }
+
+  private ConsumerRecord<String, String> readDeadLetter() {
+    try (var consumer =
+        new KafkaConsumer<>(client, new StringDeserializer(), new StringDeserializer())) {
+      consumer.assign(
+          consumer.partitionsFor(STATES.deadLetters()).stream()
+              .map(one -> new TopicPartition(one.topic(), one.partition()))
+              .toList());
+      consumer.seekToBeginning(consumer.assignment());
+      return await()
+          .pollInSameThread()
+          .until(() -> consumer.poll(Duration.ofMillis(200)), records -> !records.isEmpty())
+          .iterator()
+          .next();
     }
   }
 
