@@ -2,15 +2,11 @@ package io.clusterapi.e2e.fault.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterapi.schemas.EventCodec;
-import org.apache.kafka.common.header.internals.RecordHeaders;
-import java.nio.charset.StandardCharsets;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.e2e.stack.Commands;
-
 import io.clusterapi.e2e.stack.RawApi.Answer;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Simulated;
@@ -23,12 +19,15 @@ import io.clusterapi.loop.persistence.StoredResource;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.schemas.CloudEvents;
+import io.clusterapi.schemas.EventCodec;
 import io.clusterapi.schemas.Topic;
 import io.clusterapi.schemas.Topics;
 import io.clusterapi.schemas.kafka.CrashGuard;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -63,7 +62,7 @@ class LargeRecordsTest {
 
     for (String query : List.of("?fieldManager=test&dryRun=All", "?fieldManager=test")) {
       String existing = clusters + "/small" + query;
-      
+
       assertThat(
               List.of(
                   replaceWithOwners(clusters + "/small", query),
@@ -152,7 +151,8 @@ class LargeRecordsTest {
     return awaitRecords(topic, keyPrefix, 1).get(0);
   }
 
-  private List<ConsumerRecord<String, byte[]>> awaitRecords(String topic, String keyPrefix, int count) {
+  private List<ConsumerRecord<String, byte[]>> awaitRecords(
+      String topic, String keyPrefix, int count) {
     return Awaitility.await("a record of " + keyPrefix + " on " + topic)
         .atMost(Settings.patience())
         .until(

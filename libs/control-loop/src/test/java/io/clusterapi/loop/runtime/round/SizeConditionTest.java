@@ -3,7 +3,6 @@ package io.clusterapi.loop.runtime.round;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.model.Mapper;
 import io.clusterapi.events.MachineDesired;
 import io.clusterapi.events.MachineObserved;
 import io.clusterapi.events.NodeObserved;
@@ -15,6 +14,7 @@ import io.clusterapi.loop.plan.Published;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.loop.runtime.TestCluster;
+import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.MachinePool;
@@ -87,7 +87,11 @@ class SizeConditionTest {
   @Test
   void aUsersConditionOfTheSameTypeStays() {
     ObjectNode object = Mapper.json().createObjectNode();
-    object.withArray("/status/conditions").addObject().put("type", "Published").put("reason", "InDns");
+    object
+        .withArray("/status/conditions")
+        .addObject()
+        .put("type", "Published")
+        .put("reason", "InDns");
     assertThat(SizeCondition.without(object)).isSameAs(object);
   }
 
