@@ -198,8 +198,8 @@ class MessagesTest {
     }
 
     assertThat(files)
-        .as("use PlainWords or ProductFault; only these two name a class, in a log and a span")
-        .containsExactlyInAnyOrder("Answers.java", "ExportedTraces.java");
+        .as("use PlainWords or ProductFault; only these name a class, in a log or a span")
+        .containsExactlyInAnyOrder("Answers.java", "ExportedTraces.java", "LogRedaction.java");
   }
 
   /** Checks what the pattern finds in sentences. A text of one word is a name in the code. */
