@@ -20,6 +20,12 @@ public final class CertificateRenewal {
   /** A KubeadmControlPlane has this condition only while it is False. */
   public static final String CONDITION = "CertificatesCurrent";
 
+  /**
+   * The reason of the condition RollingOut while the running spec cannot start a renewal's Machine.
+   * An edit that keeps the version then passes every hold.
+   */
+  public static final String FAILED = "RenewalFailed";
+
   private CertificateRenewal() {}
 
   /** The date in a value of {@link #EXPIRY}; empty if the value is null or not RFC 3339. */

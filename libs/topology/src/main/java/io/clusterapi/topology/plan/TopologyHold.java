@@ -7,6 +7,7 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.conditions.Fault;
 import io.clusterapi.model.conditions.Stalled;
+import io.clusterapi.model.operations.CertificateRenewal;
 import io.clusterapi.model.rollout.ClusterRollout;
 import io.clusterapi.model.rollout.PublishedFacts;
 import io.clusterapi.model.rollout.ReplacingFields;
@@ -54,12 +55,17 @@ public final class TopologyHold {
       return PartRollout.PREFIX + fingerprint(desired);
     }
 
-    /** Whether it has failed before anything ran, so that a hold would protect nothing. */
+    /**
+     * Whether it has failed before anything ran, so that a hold would protect nothing, or cannot
+     * renew its certificates as it is.
+     */
     boolean isCorrection() {
       List<Condition> conditions = Conditions.read(stored);
       if (!isWorkers(stored)) {
-        return Conditions.isFalse(conditions, "Initialized")
-            && Conditions.has(conditions, Fault.TYPE);
+        return (Conditions.isFalse(conditions, "Initialized")
+                && Conditions.has(conditions, Fault.TYPE))
+            || (Conditions.reason(conditions, "RollingOut").equals(CertificateRenewal.FAILED)
+                && version(stored).equals(version(owner())));
       }
       boolean failed =
           stored.path("kind").asText().equals("MachinePool")

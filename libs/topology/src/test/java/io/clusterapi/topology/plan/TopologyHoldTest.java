@@ -94,6 +94,32 @@ class TopologyHoldTest {
   }
 
   @Test
+  void aCorrectionOfAFailedRenewalPassesButNoUpgrade() {
+    command("KubeadmControlPlaneTemplate", "aws-control-plane", "/kubeadmConfigSpec", "fixed");
+    command("KubeadmConfigTemplate", "aws-worker", "", "new");
+    assertThat(world.apply(ClusterRollout.IDLE)).allMatch(PartRollout::kept);
+    world
+        .stored("KubeadmControlPlane", controlPlane().getMetadata().getName())
+        .withArray("/status/conditions")
+        .addObject()
+        .put("type", "RollingOut")
+        .put("status", "True")
+        .put("reason", "RenewalFailed")
+        .put("message", "")
+        .put("lastTransitionTime", "2026-01-01T00:00:00Z");
+    topology().version = "v1.35.3";
+    assertThat(world.apply(ClusterRollout.IDLE)).allMatch(PartRollout::kept);
+
+    topology().version = "v1.34.6";
+
+    assertThat(world.apply(ClusterRollout.IDLE))
+        .map(PartRollout::kept)
+        .containsExactly(false, true);
+    assertThat(controlPlane().getSpec().kubeadmConfigSpec.preKubeadmCommands)
+        .containsExactly("fixed");
+  }
+
+  @Test
   void betweenWindowsOnlyWorkersThatLackMachinesFollowTheControlPlane() {
     topology().version = "v1.35.3";
     List<PartRollout> parts = world.apply(ClusterRollout.IDLE);

@@ -108,6 +108,9 @@ public final class FakeCluster {
   /** Names of Machines whose provider reports that their host is gone. */
   public final Set<String> vanished = new TreeSet<>();
 
+  /** Names of Machines whose instance the cloud rejects. */
+  public final Set<String> rejected = new TreeSet<>();
+
   /** Members with much unused space, and the member of each defragmentation. */
   public final Set<String> fragmented = new TreeSet<>();
 

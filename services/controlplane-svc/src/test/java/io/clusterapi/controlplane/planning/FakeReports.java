@@ -18,6 +18,7 @@ import io.clusterapi.events.Reference;
 import io.clusterapi.events.ReplicaCounts;
 import io.clusterapi.events.WorkersObserved;
 import io.clusterapi.events.WorkloadObserved;
+import io.clusterapi.model.conditions.Fault;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -131,6 +132,12 @@ final class FakeReports {
   private List<Condition> conditions(String machine) {
     if (cluster.vanished.contains(machine)) {
       return List.of(failed("InfrastructureReady", "Vanished"));
+    }
+    if (cluster.rejected.contains(machine)) {
+      return List.of(
+          Condition.newBuilder(failed(Fault.TYPE, "InstanceProvisionFailed"))
+              .setStatus(ConditionStatus.TRUE)
+              .build());
     }
     return cluster.sick.contains(machine)
         ? List.of(

@@ -25,6 +25,7 @@ import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClass;
 import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.core.TopologyFinalizer;
+import io.clusterapi.model.operations.CertificateRenewal;
 import io.clusterapi.model.rollout.ClusterRollout;
 import io.clusterapi.model.rollout.PublishedFacts;
 import io.clusterapi.model.runtime.ExtensionConfig;
@@ -243,6 +244,11 @@ public record TopologyState(
           .sorted()
           .forEach(parts::add);
     }
+    summary.controlPlane().stream()
+        .flatMap(controlPlane -> controlPlane.getConditions().stream())
+        .map(condition -> condition.getReason())
+        .filter(CertificateRenewal.FAILED::equals)
+        .forEach(parts::add);
     PublishedFacts facts = Obstacles.readControlPlane(snapshot);
     Stream.of(facts.heldBy(), facts.undoVersion()).filter(Objects::nonNull).forEach(parts::add);
     return hash(parts);

@@ -16,6 +16,7 @@ import io.clusterapi.controlplane.planning.machines.UpToDate;
 import io.clusterapi.controlplane.planning.members.ControlPlaneRemoval;
 import io.clusterapi.controlplane.planning.members.Defragmentation;
 import io.clusterapi.controlplane.planning.members.EtcdWatch;
+import io.clusterapi.controlplane.planning.members.FailedRenewal;
 import io.clusterapi.controlplane.planning.members.InPlaceUpdates;
 import io.clusterapi.controlplane.planning.members.MemberRemoval;
 import io.clusterapi.controlplane.planning.members.Remediation;
@@ -175,6 +176,7 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
       return;
     }
     CertificateExpiry.plan(scope);
+    FailedRenewal.plan(scope);
     if (Defragmentation.plan(scope)) {
       scope.block("an etcd member is being defragmented");
       MemberRemoval.cancel(scope);

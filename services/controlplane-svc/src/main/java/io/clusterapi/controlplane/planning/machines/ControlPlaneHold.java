@@ -10,6 +10,7 @@ import io.clusterapi.loop.plan.RolloutGate;
 import io.clusterapi.loop.plan.RolloutGate.Distance;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
+import io.clusterapi.model.operations.CertificateRenewal;
 import io.clusterapi.model.rollout.ReplacingFields;
 import io.clusterapi.model.rollout.RolloutReport;
 import io.clusterapi.model.usage.UsageMarks;
@@ -138,6 +139,15 @@ public final class ControlPlaneHold {
     if (!Conditions.message(scope.object().getStatus().conditions, "RollingOut")
         .startsWith(OVERRIDE)) {
       scope.because(new Note(ControlPlaneReason.HoldOverridden, message));
+    }
+    if (scope.replacementGate().hasRenewalFailed()) {
+      return Conditions.of(
+          "RollingOut",
+          true,
+          CertificateRenewal.FAILED,
+          ("%s\nA new Machine could not start. An edit that corrects the machine template or the"
+                  + " configuration passes the hold if the version stays %s")
+              .formatted(message, scope.replacementGate().running().version()));
     }
     return Conditions.of("RollingOut", true, ControlPlaneReason.RollingOut.name(), message);
   }

@@ -6,6 +6,7 @@ import io.clusterapi.controlplane.planning.cluster.Metadata;
 import io.clusterapi.controlplane.planning.cluster.Versions;
 import io.clusterapi.controlplane.planning.state.ControlPlaneMachine;
 import io.clusterapi.controlplane.planning.state.ControlPlaneMemory;
+import io.clusterapi.controlplane.planning.state.RenewalFailure;
 import io.clusterapi.controlplane.planning.state.RestoreMemory.Phase;
 import io.clusterapi.controlplane.planning.state.Restores;
 import io.clusterapi.controlplane.planning.state.RunningSpec;
@@ -40,6 +41,9 @@ public final class ReplacementGate {
   private final KubeadmControlPlane permitted;
   private final UpToDate differences;
   private final UpToDate upToDate;
+  private final boolean renewing;
+  private final long newestMember;
+  private final Optional<RenewalFailure> renewalFailure;
 
   /**
    * @param lacksSnapshot whether a schedule still wants its snapshot before the declared version
@@ -76,9 +80,20 @@ public final class ReplacementGate {
             obstacles,
             snapshot,
             () -> ControlPlaneHold.facts(controlPlane, machines, running, declared));
+    this.renewing = !machines.stream().allMatch(declared.only(UpToDate.EXPIRING::equals)::test);
+    this.newestMember =
+        machines.stream()
+            .filter(machine -> renewing && !machine.nodeName().isEmpty())
+            .mapToLong(machine -> UpToDate.requestedAt(machine).toEpochMilli())
+            .max()
+            .orElse(0);
+    this.renewalFailure =
+        Optional.ofNullable(memory.renewalFailure())
+            .filter(failure -> renewing && newestMember <= failure.newestMember());
     // A restore keeps the version that has passed its checks.
     boolean follows =
         admitsEdit()
+            || (edit() != Activity.Upgrade && hasRenewalFailed() && admitsRepair())
             || (edit() != Activity.Upgrade && restore.filter(this::followsEdits).isPresent());
     this.permitted = follows ? controlPlane : running.applyTo(controlPlane);
     this.differences =
@@ -147,6 +162,26 @@ public final class ReplacementGate {
   public boolean isSuperseded(ControlPlaneMachine machine) {
     Set<String> ofAge = Set.of(UpToDate.EXPIRING, UpToDate.TOO_OLD, UpToDate.ROTATED);
     return !differences.only(line -> !ofAge.contains(line)).test(machine);
+  }
+
+  /** Whether a Machine is due to be replaced for its certificates. */
+  public boolean isRenewing() {
+    return renewing;
+  }
+
+  /** See {@link RenewalFailure#newestMember}; 0 unless a renewal is due. */
+  public long newestMember() {
+    return newestMember;
+  }
+
+  /** The stored failure, unless the renewal has ended or a newer Machine has joined. */
+  public Optional<RenewalFailure> findRenewalFailure() {
+    return renewalFailure;
+  }
+
+  /** Whether new Machines follow a held edit of the same version, as the running spec fails. */
+  boolean hasRenewalFailed() {
+    return renewalFailure.filter(RenewalFailure::lasting).isPresent();
   }
 
   public boolean admitsRepair() {

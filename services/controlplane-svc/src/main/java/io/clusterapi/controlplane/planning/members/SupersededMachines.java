@@ -59,7 +59,7 @@ public final class SupersededMachines {
     return true;
   }
 
-  private static boolean hasFailed(ControlPlaneMachine machine) {
+  static boolean hasFailed(ControlPlaneMachine machine) {
     String fault = Conditions.reason(MachineHealth.conditions(machine), Fault.TYPE);
     if (!machine.awaitsHost()) {
       return machine.hostIsGone() || ReasonCatalog.causeOf(fault) == Cause.BootstrapFailed;

@@ -39,6 +39,8 @@ import java.util.TreeSet;
  * @param ownedSecrets a hash of the UID and contents of each Secret that the control plane owned in
  *     its last plan
  * @param defragmentation the running or last pass; null before the first
+ * @param renewalFailure null unless a certificate renewal has failed, and no Machine has joined
+ *     since
  */
 @RecordBuilder
 public record ControlPlaneMemory(
@@ -59,7 +61,8 @@ public record ControlPlaneMemory(
     Long unservedSince,
     Unanswered asked,
     List<String> ownedSecrets,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Pass defragmentation)
+    @JsonInclude(JsonInclude.Include.NON_NULL) Pass defragmentation,
+    @JsonInclude(JsonInclude.Include.NON_NULL) RenewalFailure renewalFailure)
     implements ControlPlaneMemoryBuilder.With {
 
   /** Memories of older releases lack the maps and the Secrets. */
@@ -84,7 +87,7 @@ public record ControlPlaneMemory(
   public static final ControlPlaneMemory NOTHING =
       new ControlPlaneMemory(
           0, null, null, List.of(), Map.of(), 0, List.of(), List.of(), null, Map.of(), null, null,
-          null, Map.of(), null, null, List.of(), null);
+          null, Map.of(), null, null, List.of(), null, null);
 
   public ControlPlaneMemory withMachine(boolean init, String name) {
     return with(
