@@ -42,6 +42,8 @@ public record CloudFailure(
     ENDED,
     /** A resource with this name or address range already exists. */
     ALREADY_EXISTS,
+    /** An earlier call with this idempotency token had other values, and created a resource. */
+    TOKEN_USED,
     /** Something else still uses it. */
     IN_USE,
     /** Too many calls: nothing happened. */
@@ -96,7 +98,7 @@ public record CloudFailure(
       case CREDENTIALS_REFUSED -> Logins.REFUSED;
       case INVALID -> "InvalidRequest";
       case NOT_YET -> "NotYetPossible";
-      case UNKNOWN_OUTCOME -> PartGraph.OUTCOME_UNKNOWN;
+      case UNKNOWN_OUTCOME, TOKEN_USED -> PartGraph.OUTCOME_UNKNOWN;
     };
   }
 

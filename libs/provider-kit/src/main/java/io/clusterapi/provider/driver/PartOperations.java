@@ -199,7 +199,9 @@ public final class PartOperations implements OperationHandler {
         .onFailure(CloudException.class)
         .invoke(
             failure -> {
-              boolean answered = !CloudException.is(failure, Category.UNKNOWN_OUTCOME);
+              boolean answered =
+                  !CloudException.is(failure, Category.UNKNOWN_OUTCOME)
+                      && !CloudException.is(failure, Category.TOKEN_USED);
               if (answered && nothingOpen) {
                 outcomes.answered(address);
               }
@@ -306,6 +308,13 @@ public final class PartOperations implements OperationHandler {
           && outcomes.gone(address)) {
         outcomes.done(address);
         return OperationFailure.terminal(PartGraph.VANISHED, cloud.failure().message());
+      }
+      if (cloud.failure().category() == Category.TOKEN_USED && outcomes.gone(address)) {
+        // No search finds what the token has created. The next incarnation gets another token.
+        outcomes.done(address);
+        return OperationFailure.terminal(
+            PartGraph.VANISHED,
+            "An earlier call created %s, which no longer exists".formatted(part.key()));
       }
       if (cloud.failure().category() == Category.ENDED) {
         outcomes.done(address);

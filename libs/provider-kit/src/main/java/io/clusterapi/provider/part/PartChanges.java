@@ -271,7 +271,7 @@ final class PartChanges {
     return Duration.ofMinutes(1).toMillis() << Math.min(incarnation, 4);
   }
 
-  private static <T> T read(String json, Class<T> type) {
+  static <T> T read(String json, Class<T> type) {
     try {
       return Mapper.json().readValue(json, type);
     } catch (JsonProcessingException e) {

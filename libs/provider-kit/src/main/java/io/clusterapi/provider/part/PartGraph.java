@@ -189,15 +189,21 @@ public final class PartGraph {
   }
 
   private boolean mayTryAgain(PartSpec spec, PartState part) {
-    if (!part.parameters().equals(spec.parameters())) {
-      return true;
-    }
-    return spec.replaceable() && due(part);
+    return isOutdated(spec, part) || (spec.replaceable() && due(part));
   }
 
   private boolean mayUpdate(PartSpec spec, PartState part) {
     boolean refusedAsItIs = part.failures() > 0;
-    return !refusedAsItIs || !part.parameters().equals(spec.parameters()) || due(part);
+    return !refusedAsItIs || isOutdated(spec, part) || due(part);
+  }
+
+  /**
+   * Whether the part's last call had other parameters or dependencies than a new one would. While a
+   * dependency is created again, its identifier is unknown and does not count.
+   */
+  private boolean isOutdated(PartSpec spec, PartState part) {
+    return !part.parameters().equals(spec.parameters())
+        || (dependenciesReady(spec) && !part.inputs().equals(inputIds(spec.dependsOn())));
   }
 
   private boolean due(PartState part) {
@@ -229,13 +235,14 @@ public final class PartGraph {
         Note.of(PartReason.PartNeeded, "%s is needed", spec.key()));
   }
 
-  // If a user corrects a value, the retries with the wrong one end at once.
+  // If a user corrects a value, or a dependency is replaced, the retries with the old one end at
+  // once. A creation keeps its token and searches first, since an earlier try may have succeeded.
   private void supersede(PartSpec spec, PartState part) {
     OperationState operation = operations.get(part.operation());
     if (operation == null
         || operation.phase() != OperationState.Phase.RETRYING
-        || part.parameters().equals(spec.parameters())
-        || !dependenciesReady(spec)) {
+        || !dependenciesReady(spec)
+        || !(isOutdated(spec, part) || hasReplacedInput(operation, spec.after()))) {
       return;
     }
     effects.add(new Effect.Forget(part.operation()));
@@ -252,6 +259,17 @@ public final class PartGraph {
         next,
         inputs(allInputs(spec)),
         Note.of(PartReason.PartChanged, "creating %s with the updated spec", spec.key()));
+  }
+
+  /** Only the request has the identifiers of the parts that merely came before this one. */
+  private boolean hasReplacedInput(OperationState operation, Set<String> keys) {
+    return !keys.isEmpty()
+        && PartChanges.read(operation.intent().request(), PartRequest.class)
+            .inputs()
+            .entrySet()
+            .stream()
+            .filter(sent -> keys.contains(sent.getKey()))
+            .anyMatch(sent -> !sent.getValue().id().equals(parts.get(sent.getKey()).id()));
   }
 
   private void update(PartSpec spec, PartState part) {
@@ -276,15 +294,7 @@ public final class PartGraph {
     if (spec.adopted() || part.attributes().containsKey(PartState.AS_FOUND)) {
       return false;
     }
-    if (!part.parameters().equals(spec.parameters())
-        || part.failures() > 0
-        || part.awaitsUpdate()) {
-      return true;
-    }
-    // While a dependency is created again its identifier is unknown. The part is updated once it is
-    // known.
-    Map<String, String> ids = inputIds(spec.dependsOn());
-    return dependenciesReady(spec) && !part.inputs().equals(ids);
+    return isOutdated(spec, part) || part.failures() > 0 || part.awaitsUpdate();
   }
 
   private boolean dependenciesReady(PartSpec spec) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Function;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -63,6 +64,75 @@ class PartGraphTest {
     world.calm();
     assertThat(world.owner.last.complete()).as("seed %d: %s", seed, world.owner).isTrue();
     assertThat(world.cloud.live()).hasSize(keep).allMatch(t -> t.parameters.contains("2"));
+  }
+
+  @Property(tries = 400)
+  void aPartWhoseInputsKeepVanishingIsCreatedOnce(@ForAll long seed) {
+    World world = new World(seed);
+    for (int round = 0; round < 15; round++) {
+      world.chaos(10, false);
+      for (int lost = world.random.nextInt(3); lost > 0; lost--) {
+        world.cloud.vanish();
+      }
+    }
+    world.calm();
+    assertThat(world.owner.last.complete()).as("seed %d: %s", seed, world.owner).isTrue();
+    assertThat(world.cloud.live()).hasSameSizeAs(world.owner.desired.parts());
+  }
+
+  @Example
+  void aRejectedCreationIsRepeatedAtOnceWithAReplacedInput() {
+    PartSpec address = PartSpec.of("address", "NAME", Map.of());
+    PartSpec gateway = PartSpec.of("gateway", "TOKEN", Map.of()).dependsOn("address");
+    PartState rejected =
+        PartState.absent(gateway)
+            .begun("first", gateway.parameters(), Map.of("address", "old"))
+            .refused("InvalidRequest", "no such address", 0, 60_000);
+
+    for (String id : List.of("old", "new")) {
+      PartState input =
+          PartState.inherited(address.lookedUp(), PartOutcome.ready(id, Map.of()), Map.of(), 0);
+      Parts parts = Parts.NONE.with(Map.of("address", input, "gateway", rejected));
+      assertThat(
+              graphOf("me", parts, List.of())
+                  .plan(DesiredParts.all(List.of(address.lookedUp(), gateway)))
+                  .effects())
+          .as(id)
+          .hasSize(id.equals("new") ? 1 : 0);
+    }
+  }
+
+  @Example
+  void aRetryRestartsWithAReplacedLookupKeepsItsTokenAndSearchesFirst() {
+    PartSpec image = PartSpec.of("image", "NAME", Map.of()).lookedUp();
+    DesiredParts desired =
+        DesiredParts.all(List.of(image, PartSpec.of("host", "TOKEN", Map.of()).after("image")));
+    Function<String, PartState> found =
+        id -> PartState.inherited(image, PartOutcome.ready(id, Map.of()), Map.of(), 0);
+    PartPlan first =
+        graphOf("me", Parts.NONE.with(Map.of("image", found.apply("old"))), List.of())
+            .plan(desired);
+    OperationState retrying =
+        new OperationState(
+            ((Effect.Begin) first.effects().get(0)).operation(),
+            OperationState.Phase.RETRYING,
+            1,
+            Optional.of(new OperationState.Problem(PartGraph.OUTCOME_UNKNOWN, "no answer")),
+            Optional.empty(),
+            Optional.empty());
+    assertThat(graphOf("me", first.parts(), List.of(retrying)).plan(desired).effects()).isEmpty();
+
+    Map<String, PartState> replaced = new HashMap<>(first.parts().parts());
+    replaced.put("image", found.apply("new"));
+    List<Effect> effects =
+        graphOf("me", Parts.NONE.with(replaced), List.of(retrying)).plan(desired).effects();
+
+    assertThat(effects).hasSize(2).startsWith(new Effect.Forget(retrying.id()));
+    var again = ((Effect.Begin) effects.get(1)).operation();
+    PartRequest request = PartChanges.read(again.request(), PartRequest.class);
+    assertThat(again.token()).isEqualTo(retrying.intent().token());
+    assertThat(request.uncertain()).isTrue();
+    assertThat(request.inputs().get("image").id()).isEqualTo("new");
   }
 
   @Example

@@ -152,15 +152,21 @@ final class PretendCloud {
     @Override
     public Uni<String> create(PartTry attempt) {
       before();
+      Set<String> uses = new java.util.HashSet<>();
+      attempt.request().inputs().values().forEach(input -> uses.add(input.id()));
       if (uniqueness == Uniqueness.TOKEN && byToken.containsKey(attempt.token())) {
+        if (!byToken.get(attempt.token()).uses.equals(uses)) {
+          fail(Category.TOKEN_USED);
+        }
         return Uni.createFrom().item(byToken.get(attempt.token()).id);
       }
       if (uniqueness == Uniqueness.NAME
           && live().stream().anyMatch(thing -> thing.key.equals(attempt.key()))) {
         fail(Category.ALREADY_EXISTS);
       }
-      Set<String> uses = new java.util.HashSet<>();
-      attempt.request().inputs().values().forEach(input -> uses.add(input.id()));
+      if (uses.stream().anyMatch(id -> live(id).isEmpty())) {
+        fail(Category.NOT_FOUND);
+      }
       Thing thing =
           new Thing(
               "id-" + ++ids,

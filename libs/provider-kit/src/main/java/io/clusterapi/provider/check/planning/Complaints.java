@@ -102,7 +102,7 @@ public final class Complaints {
       case UNAUTHORIZED ->
           LOGINS.contains(question.subject()) && !SecretValues.isOutage(thrown.getCause());
       case CREDENTIALS_REFUSED -> LOGINS.contains(question.subject());
-      case IN_USE, THROTTLED, UNKNOWN_OUTCOME -> false;
+      case IN_USE, THROTTLED, TOKEN_USED, UNKNOWN_OUTCOME -> false;
     };
   }
 

@@ -314,6 +314,9 @@ public final class AwsFailures {
       // The instance of this token was terminated before the provider received its identifier.
       return Category.ENDED;
     }
+    if (code.equals("IdempotentParameterMismatch")) {
+      return Category.TOKEN_USED;
+    }
     if (IN_USE.contains(code) || code.endsWith(".InUse")) {
       return Category.IN_USE;
     }

@@ -45,6 +45,7 @@ class AwsFailuresTest {
     "DependencyThrottle, 400, THROTTLED",
     "IdempotentInstanceTerminated, 400, ENDED",
     "InternalError, 500, UNKNOWN_OUTCOME",
+    "IdempotentParameterMismatch, 400, TOKEN_USED",
     "InvalidParameterValue, 400, INVALID",
   })
   void codesOfAwsHaveOneMeaning(String code, int status, Category category) {
