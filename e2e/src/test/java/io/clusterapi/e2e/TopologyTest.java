@@ -18,6 +18,7 @@ import io.clusterapi.events.Act;
 import io.clusterapi.events.ClusterObserved;
 import io.clusterapi.events.MachineDesired;
 import io.clusterapi.local.cluster.Bundle;
+import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.schemas.EventCodec;
 import io.clusterapi.schemas.Topic;
 import io.clusterapi.schemas.Topics;
@@ -36,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -448,6 +450,71 @@ class TopologyTest {
     alone.awaitSettled(1, 0);
     small.delete(stack.api(), Duration.ZERO, line -> {});
     alone.awaitNothingLeft();
+  }
+
+  @Test
+  @Order(11)
+  void aValueThatOnlyADefaultHasSetGoesWithItsVariable() throws InterruptedException {
+    Bundle own = new Bundle(bundle.objects().stream().limit(2).map(ObjectNode::deepCopy).toList());
+    own.objects().forEach(one -> one.withObject("/metadata").put("name", "reverted"));
+    ObjectNode manifest = own.objects().get(0);
+    manifest.withObject("/metadata").put("namespace", "default");
+    manifest.withObject("/spec/topology/classRef").put("name", "reverted");
+    ObjectNode before = own.objects().get(1);
+    ObjectNode after = before.deepCopy();
+    String disk = "{name: diskGiB, required: false, schema: {openAPIV3Schema: %s}}";
+    after.withArray("/spec/variables").add(yaml(disk.formatted("{type: integer, default: 40}")));
+    TestCluster reverted = new TestCluster(stack, "default", "reverted");
+    ClassCluster subject = new ClassCluster(stack, reverted);
+    Supplier<String> topology =
+        () -> reverted.cluster().orElseThrow().at("/spec/topology").toString();
+    stack.api().apply(after);
+    stack.api().applyOnServer(manifest);
+    awaitTopology(reverted, "ReconcileSucceeded");
+    assertThat(topology.get()).contains("diskGiB");
+    assertThat(subject.plan(List.of(before)).out()).contains("0 failed");
+
+    stack.api().apply(before);
+    soon(() -> assertThat(topology.get()).doesNotContain("diskGiB"));
+    awaitTopology(reverted, "ReconcileSucceeded");
+
+    // A value that the user has written stays, even if it equals the default.
+    stack.api().apply(after);
+    soon(() -> assertThat(topology.get()).contains("diskGiB"));
+    ObjectNode written = manifest.deepCopy();
+    written.withArray("/spec/topology/variables").add(yaml("{name: diskGiB, value: 40}"));
+    stack.api().applyOnServer(written);
+    stack.api().apply(before);
+    awaitTopology(reverted, "ReconcileFailed");
+    assertThat(topology.get()).contains("diskGiB");
+
+    // A merge patch may have repeated the default, so the value stays but stops nothing.
+    stack.api().applyOnServer(manifest);
+    stack.api().apply(after);
+    soon(() -> assertThat(topology.get()).contains("diskGiB"));
+    subject.edit(
+        next ->
+            next.withArray("/variables")
+                .valueStream()
+                .filter(variable -> variable.path("name").asText().equals("machineType"))
+                .forEach(variable -> ((ObjectNode) variable).put("value", "m5.xlarge")));
+    stack.api().apply(before);
+    ObjectNode scaled = subject.edited(next -> workers(next).put("replicas", 0));
+    scaled.withObject("/spec/topology").retain("workers");
+    stack.api().patch(scaled.path("apiVersion").asText(), "Cluster", "default", "reverted", scaled);
+    subject.awaitSettled(1, 0);
+    assertThat(topology.get()).contains("diskGiB");
+    own.delete(stack.api(), Duration.ZERO, line -> {});
+    subject.awaitNothingLeft();
+  }
+
+  private static void awaitTopology(TestCluster of, String reason) {
+    soon(
+        () ->
+            assertThat(
+                    Conditions.reason(
+                        Conditions.read(of.cluster().orElseThrow()), "TopologyReconciled"))
+                .isEqualTo(reason));
   }
 
   /** Plans a manifest and applies it: the Machines that the plan names go, and no others. */

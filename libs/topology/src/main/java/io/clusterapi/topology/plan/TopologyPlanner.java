@@ -12,6 +12,7 @@ import io.clusterapi.model.core.WorkerKind;
 import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.topology.extension.ExternalPatches;
 import io.clusterapi.topology.limit.Budget;
+import io.clusterapi.topology.variable.ObsoleteDefaults;
 import io.clusterapi.topology.variable.Variables;
 import java.util.ArrayList;
 import java.util.List;
@@ -195,6 +196,7 @@ public final class TopologyPlanner {
   /** A copy with the current defaults of the class: a variable may be newer than the Cluster. */
   private static Cluster withDefaults(Cluster cluster, ClusterClassSpec spec) {
     ObjectNode tree = Mapper.toTree(cluster);
+    ObsoleteDefaults.ignore(tree, spec);
     List<FieldError> errors =
         Variables.complete(spec, tree.withObject("/spec/topology"), Optional.empty(), new Budget());
     if (!errors.isEmpty()) {

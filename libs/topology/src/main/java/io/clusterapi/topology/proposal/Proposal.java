@@ -27,6 +27,7 @@ import io.clusterapi.topology.plan.TemplateKey;
 import io.clusterapi.topology.plan.TopologyFailure;
 import io.clusterapi.topology.plan.TopologyNames;
 import io.clusterapi.topology.plan.TopologyPlanner;
+import io.clusterapi.topology.variable.ObsoleteDefaults;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -128,6 +129,11 @@ public final class Proposal {
       }
     }
     Key key = Key.of(CLUSTER, tree);
+    // The stored field managers say nothing about the variables of a file.
+    String variables = "/spec/topology/variables";
+    if (findStored(key).filter(old -> old.at(variables).equals(tree.at(variables))).isPresent()) {
+      ObsoleteDefaults.ignore(tree, spec);
+    }
     List<Machine> machines =
         stored
             .list(

@@ -28,6 +28,7 @@ import io.clusterapi.topology.TopologyCheck;
 import io.clusterapi.topology.extension.ClassVariables;
 import io.clusterapi.topology.plan.ClassInUse;
 import io.clusterapi.topology.plan.CurrentTopology;
+import io.clusterapi.topology.variable.ObsoleteDefaults;
 import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
@@ -156,11 +157,17 @@ class TopologyAdmission extends ModelRules {
       List<Machine> machines) {
     ClusterClass clusterClass = Mapper.fromTree(storedClass, ClusterClass.class);
     ObjectNode completed = cluster.deepCopy();
+    ClusterClassSpec spec = ClassVariables.completeSpec(clusterClass);
+    boolean variablesKnown = ClassVariables.findObstacle(clusterClass).isEmpty();
     List<FieldError> errors =
-        new ArrayList<>(
-            TopologyCheck.complete(
-                completed, existing, ClassVariables.completeSpec(clusterClass), machines));
-    if (ClassVariables.findObstacle(clusterClass).isPresent()) {
+        new ArrayList<>(TopologyCheck.complete(completed, existing, spec, machines));
+    if (!errors.isEmpty() && variablesKnown && existing.isPresent()) {
+      ObjectNode checked = cluster.deepCopy();
+      if (ObsoleteDefaults.ignore(checked, spec)) {
+        errors = new ArrayList<>(TopologyCheck.complete(checked, existing, spec, machines));
+      }
+    }
+    if (!variablesKnown) {
       // The plan checks the variables once the extensions have defined them.
       errors.removeIf(error -> error.path().contains(".variables"));
     }

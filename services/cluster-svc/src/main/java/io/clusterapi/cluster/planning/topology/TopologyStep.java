@@ -30,6 +30,7 @@ import io.clusterapi.topology.plan.ClassInUse;
 import io.clusterapi.topology.plan.TopologyFailure;
 import io.clusterapi.topology.plan.TopologyLabels;
 import io.clusterapi.topology.plan.TopologyNames;
+import io.clusterapi.topology.variable.ObsoleteDefaults;
 import io.clusterapi.topology.variable.Variables;
 import java.time.Duration;
 import java.time.Instant;
@@ -153,6 +154,7 @@ public final class TopologyStep {
           cluster.getMetadata().getGeneration());
       return;
     }
+    removeObsoleteDefaults();
     LifecycleHooks hooks = new LifecycleHooks(cluster, snapshot, plan);
     boolean isNew =
         cluster.getSpec().infrastructureRef == null && cluster.getSpec().controlPlaneRef == null;
@@ -267,6 +269,18 @@ public final class TopologyStep {
 
   private void forget(OperationState operation) {
     plan.effect(new Effect.Forget(operation.id()));
+  }
+
+  private void removeObsoleteDefaults() {
+    List<String> removed =
+        ObsoleteDefaults.remove(cluster, ClassVariables.completeSpec(clusterClass.orElseThrow()));
+    if (!removed.isEmpty()) {
+      plan.because(
+          Note.of(
+              ClusterReason.TopologyChanged,
+              "removed the default values of %s, which the class no longer defines",
+              String.join(", ", removed)));
+    }
   }
 
   /** Stores the defaults, so that a Cluster keeps them even if it came before its class. */
