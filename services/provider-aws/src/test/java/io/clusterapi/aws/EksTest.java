@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterapi.aws.lifecycle.EksPublishing;
+import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.ConditionStatus;
 import io.clusterapi.events.Endpoint;
@@ -112,6 +113,48 @@ class EksTest extends OnEks {
             Stream.of(renewed, "demo-kubeconfig", "demo-user-kubeconfig")
                 .flatMap(name -> secret(run, name).stream()))
         .isEmpty();
+  }
+
+  @Test
+  void aRestartedPoolGetsTheCurrentContentOfItsSecrets() {
+    ProviderRun run = ready("");
+    run.surroundings().secrets().put("default", "login", Map.of("hash", "old-hash"));
+    run.snapshot()
+        .add(
+            EksFixture.admit(
+                NodeadmConfig.class,
+                "pool",
+                "{users: [{name: ops, passwdFrom: {secret: {name: login, key: hash}}}]}"));
+    PoolRun pool = new PoolRun(run, AwsFixture.pool("pool"));
+    pool.change(
+        request ->
+            request.setBootstrapRef(new Reference(Groups.BOOTSTRAP, "NodeadmConfig", "pool")));
+    run.until("the data exists", () -> dataSecret(run) != null);
+    String data = dataSecret(run);
+    pool.change(
+        request -> request.setCapacity(1).setLaunch(new PoolLaunch("v1.35.3", data, "first")));
+    pool.untilRunning(1);
+    int template = pool.parts().part(PartKinds.KEY_LAUNCH_TEMPLATE).orElseThrow().serial();
+
+    run.surroundings().secrets().put("default", "login", Map.of("hash", "rotated-hash"));
+    pool.change(request -> request.setLaunch(new PoolLaunch("v1.35.3", data, "restarted")));
+    run.beforeEachAct(
+        () -> {
+          if (pool.parts().part(PartKinds.KEY_LAUNCH_TEMPLATE).orElseThrow().serial() > template) {
+            assertThat(secret(run, data).orElseThrow()).contains("rotated-hash");
+          }
+        });
+    run.until("the instance is outdated", () -> !pool.outdated().isEmpty());
+    run.beforeEachAct(() -> {});
+
+    assertThat(secret(run, dataSecret(run)).orElseThrow()).contains("rotated-hash");
+
+    run.surroundings().secrets().remove("default", "login");
+    pool.change(request -> request.setLaunch(new PoolLaunch("v1.35.3", data, "again")));
+    pool.scale(2);
+    pool.delete();
+    run.until("its data is gone", () -> run.snapshot().list(NodeadmConfig.class).isEmpty());
+    run.delete();
   }
 
   @Test

@@ -146,6 +146,11 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
     return "name";
   }
 
+  /** Whether this service is still writing the bootstrap data of the request's launch. */
+  protected boolean awaitsData(PoolInstancesDesired request, ClusterSnapshot snapshot) {
+    return false;
+  }
+
   /** An obstacle that is no failure of the pool's parts. */
   protected Optional<Obstacle> findWait(P object, PoolContext<C> context, Parts parts) {
     return Optional.empty();
@@ -238,7 +243,7 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
                       snapshot.cluster()),
               false));
     }
-    if (request.getLaunch() == null && !mayComeWithCluster()) {
+    if ((request.getLaunch() == null && !mayComeWithCluster()) || awaitsData(request, snapshot)) {
       return Optional.of(
           new Obstacle(
               InfraMachineController.WAITING_FOR_BOOTSTRAP_DATA,
@@ -404,6 +409,7 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
     PoolLaunch launch = request.getLaunch();
     boolean atRest =
         launch != null
+            && !awaitsData(request, scope.snapshot())
             && parts.parts().values().stream()
                 .allMatch(
                     part ->

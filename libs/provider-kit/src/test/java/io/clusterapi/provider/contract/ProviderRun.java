@@ -167,7 +167,7 @@ public final class ProviderRun {
   }
 
   /** Runs this before each try of an operation and each observation. */
-  void beforeEachAct(Runnable act) {
+  public void beforeEachAct(Runnable act) {
     beforeEachAct = act;
   }
 

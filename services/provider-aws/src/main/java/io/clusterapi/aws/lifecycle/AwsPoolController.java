@@ -13,9 +13,11 @@ import io.clusterapi.model.infrastructure.aws.AWSMachinePool;
 import io.clusterapi.model.infrastructure.aws.AWSMachinePoolSpec;
 import io.clusterapi.model.infrastructure.aws.AWSMachinePoolStatus;
 import io.clusterapi.model.infrastructure.aws.AWSManagedControlPlane;
+import io.clusterapi.model.infrastructure.aws.NodeadmConfig;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.provider.lifecycle.InfraClusterController;
 import io.clusterapi.provider.lifecycle.InfraPoolController;
+import io.clusterapi.provider.lifecycle.Marks;
 import io.clusterapi.provider.lifecycle.V1Beta1Conditions;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.DesiredParts;
@@ -60,7 +62,15 @@ public final class AwsPoolController extends InfraPoolController<AWSMachinePool,
 
   @Override
   public boolean isAffectedBy(AWSMachinePool pool, Object change) {
-    return change instanceof AWSManagedControlPlane || super.isAffectedBy(pool, change);
+    return change instanceof AWSManagedControlPlane
+        || (change instanceof NodeadmConfig config
+            && Marks.owner(config, NodeadmController.POOL).isPresent())
+        || super.isAffectedBy(pool, change);
+  }
+
+  @Override
+  protected boolean awaitsData(PoolInstancesDesired request, ClusterSnapshot snapshot) {
+    return NodeadmController.isReadingSecrets(request, snapshot);
   }
 
   @Override

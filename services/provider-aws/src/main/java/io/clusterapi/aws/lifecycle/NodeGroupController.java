@@ -17,9 +17,11 @@ import io.clusterapi.model.infrastructure.aws.AWSManagedMachinePool;
 import io.clusterapi.model.infrastructure.aws.AWSManagedMachinePoolSpec;
 import io.clusterapi.model.infrastructure.aws.AWSManagedMachinePoolStatus;
 import io.clusterapi.model.infrastructure.aws.EksVersion;
+import io.clusterapi.model.infrastructure.aws.NodeadmConfig;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.provider.lifecycle.InfraClusterController;
 import io.clusterapi.provider.lifecycle.InfraPoolController;
+import io.clusterapi.provider.lifecycle.Marks;
 import io.clusterapi.provider.lifecycle.V1Beta1Conditions;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.DesiredParts;
@@ -65,7 +67,15 @@ public final class NodeGroupController
 
   @Override
   public boolean isAffectedBy(AWSManagedMachinePool pool, Object change) {
-    return change instanceof AWSManagedControlPlane || super.isAffectedBy(pool, change);
+    return change instanceof AWSManagedControlPlane
+        || (change instanceof NodeadmConfig config
+            && Marks.owner(config, NodeadmController.POOL).isPresent())
+        || super.isAffectedBy(pool, change);
+  }
+
+  @Override
+  protected boolean awaitsData(PoolInstancesDesired request, ClusterSnapshot snapshot) {
+    return NodeadmController.isReadingSecrets(request, snapshot);
   }
 
   @Override

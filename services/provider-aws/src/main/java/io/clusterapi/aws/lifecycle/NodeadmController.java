@@ -5,9 +5,11 @@ import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import io.clusterapi.aws.planning.AwsIdentity;
 import io.clusterapi.aws.planning.EksKinds;
 import io.clusterapi.aws.planning.EksParams;
+import io.clusterapi.aws.planning.NodeadmData;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.MachineDesired;
 import io.clusterapi.events.PoolInstancesDesired;
+import io.clusterapi.events.PoolLaunch;
 import io.clusterapi.events.Reference;
 import io.clusterapi.loop.plan.ClusterEssentials;
 import io.clusterapi.loop.plan.ClusterSnapshot;
@@ -50,6 +52,9 @@ public final class NodeadmController implements Controller<NodeadmConfig> {
   static final String POOL = "MachinePool";
   private static final String FINALIZER = "nodeadmconfig.bootstrap.cluster.x-k8s.io";
   private static final String AVAILABLE = "DataSecretAvailable";
+
+  /** The bootstrap revision of the launch for which the referenced Secrets were last read. */
+  private static final String READ_FOR = "capi.clusterapi.io/bootstrap-launch";
 
   @Override
   public Class<NodeadmConfig> type() {
@@ -113,9 +118,47 @@ public final class NodeadmController implements Controller<NodeadmConfig> {
           scope,
           pool.filter(request -> isHeld(config, request)).isPresent()
               ? Optional.empty()
-              : fillIn(scope).or(() -> render(scope, pool.isPresent())));
+              : fillIn(scope).or(() -> render(scope, pool)));
+      if (scope.memory().parts().values().stream().noneMatch(NodeadmController::isBeingWritten)) {
+        Marks.annotate(config, READ_FOR, findLaunch(config, pool).orElse(null));
+      }
     }
     return scope.build();
+  }
+
+  /**
+   * Whether the pool must not use its launch yet. This service learns of no change of a Secret, so
+   * it reads the Secrets again for each new launch, such as a restart.
+   */
+  static boolean isReadingSecrets(PoolInstancesDesired pool, ClusterSnapshot snapshot) {
+    return pool.getLaunch() != null
+        && NodeadmAdoption.names(pool).stream()
+            .flatMap(name -> snapshot.named(NodeadmConfig.class, name).stream())
+            .filter(config -> !Marks.deleting(config) && !Marks.paused(config, Optional.empty()))
+            .filter(
+                config ->
+                    Marks.owner(config, POOL)
+                        .filter(owner -> owner.getName().equals(pool.getMeta().getName()))
+                        .isPresent())
+            .flatMap(config -> Marks.annotation(config, READ_FOR).stream())
+            .anyMatch(read -> !read.equals(pool.getLaunch().getBootstrapRevision()));
+  }
+
+  /** The pool's bootstrap revision, if the configuration takes or once took values from Secrets. */
+  private static Optional<String> findLaunch(
+      NodeadmConfig config, Optional<PoolInstancesDesired> pool) {
+    return pool.map(PoolInstancesDesired::getLaunch)
+        .map(PoolLaunch::getBootstrapRevision)
+        .filter(
+            any ->
+                Marks.annotation(config, READ_FOR).isPresent()
+                    || (config.getSpec() != null
+                        && !NodeadmData.findSecrets(config.getSpec()).isEmpty()));
+  }
+
+  /** A missing Secret is reported, but must not keep the pool from scaling. */
+  private static boolean isBeingWritten(PartState data) {
+    return data.operation() != null && !NodeadmData.SECRET_MISSING.equals(data.reason());
   }
 
   /** The data of a held pool stays as it is. */
@@ -149,7 +192,8 @@ public final class NodeadmController implements Controller<NodeadmConfig> {
    * @return why the data is missing or outdated
    */
   private static Optional<String> render(
-      PlanningScope<NodeadmConfig, Parts> scope, boolean ofPool) {
+      PlanningScope<NodeadmConfig, Parts> scope, Optional<PoolInstancesDesired> pool) {
+    boolean ofPool = pool.isPresent();
     NodeadmConfig config = scope.object();
     NodeadmConfigStatus status = status(config);
     if (!ofPool && status.dataSecretName != null && !scope.memory().empty()) {
@@ -189,7 +233,8 @@ public final class NodeadmController implements Controller<NodeadmConfig> {
                 eks.get().attribute(EksParams.ENDPOINT),
                 eks.get().attribute(EksParams.AUTHORITY),
                 eks.get().attribute(EksParams.SERVICE_RANGE),
-                spec));
+                spec,
+                findLaunch(config, pool).orElse(null)));
     PartGraph graph = graph(scope);
     // The former Secret stays until the new one exists.
     carryOut(
@@ -209,7 +254,7 @@ public final class NodeadmController implements Controller<NodeadmConfig> {
     Marks.annotate(config, PoolBootstrap.REVISION, ofPool ? revision : null);
     Marks.annotate(
         config, PoolBootstrap.RENDERED, ofPool ? ReplacingFields.fingerprint(config) : null);
-    return Optional.empty();
+    return scope.memory().part(name).map(PartState::message);
   }
 
   private static String sortedText(NodeadmConfigSpec spec) {

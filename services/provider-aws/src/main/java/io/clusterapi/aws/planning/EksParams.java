@@ -147,12 +147,18 @@ public final class EksParams {
   public record IdentityProvider(
       AWSManagedControlPlaneSpec.OIDCIdentityProviderConfig declared, Map<String, String> tags) {}
 
-  /** The bootstrap data of a NodeadmConfig. */
+  /**
+   * The bootstrap data of a NodeadmConfig.
+   *
+   * @param launch the bootstrap revision of a pool's launch, whose change has the Secrets of the
+   *     spec read again; null for a Machine, or without Secrets
+   */
   public record Nodeadm(
       String secret,
       String cluster,
       String endpoint,
       String authority,
       String serviceRange,
-      NodeadmConfigSpec spec) {}
+      NodeadmConfigSpec spec,
+      @JsonInclude(JsonInclude.Include.NON_NULL) String launch) {}
 }

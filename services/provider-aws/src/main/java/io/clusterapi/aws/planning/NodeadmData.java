@@ -18,6 +18,9 @@ import java.util.stream.Stream;
 
 /** Renders the user data of an EKS node: MIME with parts for nodeadm and for cloud-init. */
 public final class NodeadmData {
+  /** The reason of data whose spec refers to a Secret or key that does not exist. */
+  public static final String SECRET_MISSING = "WaitingForSecret";
+
   private static final YAMLMapper YAML =
       YAMLMapper.builder().disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER).build();
 

@@ -32,7 +32,7 @@ class NodeadmDataTest {
     String data =
         NodeadmData.render(
             new EksParams.Nodeadm(
-                "s", "demo", "https://eks.example", "Y2E=", "172.20.0.0/16", spec),
+                "s", "demo", "https://eks.example", "Y2E=", "172.20.0.0/16", spec, null),
             secrets);
 
     assertThat(

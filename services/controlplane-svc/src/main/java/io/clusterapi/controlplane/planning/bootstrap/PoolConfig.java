@@ -1,6 +1,7 @@
 package io.clusterapi.controlplane.planning.bootstrap;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import io.clusterapi.certificates.PkiException;
 import io.clusterapi.controlplane.pki.CertificatePurpose;
@@ -10,6 +11,7 @@ import io.clusterapi.controlplane.planning.certificates.Certificates;
 import io.clusterapi.controlplane.planning.cluster.ControlPlaneReason;
 import io.clusterapi.controlplane.planning.cluster.Metadata;
 import io.clusterapi.controlplane.planning.cluster.Requests;
+import io.clusterapi.controlplane.planning.cluster.StoredSecrets;
 import io.clusterapi.events.Meta;
 import io.clusterapi.events.PoolInstancesDesired;
 import io.clusterapi.loop.plan.ClusterSnapshot;
@@ -29,10 +31,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Renders the bootstrap data that all instances of a MachinePool share. A new join token, spec or
- * version gives a new Secret. Only the last two give a new revision, which replaces the instances.
+ * Renders the bootstrap data that all instances of a MachinePool share. A new join token, content
+ * of a referenced Secret, spec or version gives a new Secret. Only the last two give a new
+ * revision, which replaces the instances.
  */
 final class PoolConfig {
   /** The token lies in the cloud's launch template, so it must not live as long as the pool. */
@@ -135,7 +139,12 @@ final class PoolConfig {
     String revision = ChildNames.token(scope.uid(), spec, scope.version());
     // Data without a token names the authority, so a rotation must render it again.
     String edition = withToken ? ordinal : authority.orElseThrow().trustId();
-    String name = ChildNames.child(Metadata.name(config), 10, revision, edition);
+    String name =
+        ChildNames.child(
+            Metadata.name(config),
+            10,
+            revision,
+            edition + digestReferenced(authority.orElseThrow(), scope));
     if (name.equals(config.getStatus().dataSecretName)
         && scope.snapshot().named(Secret.class, name).isPresent()) {
       scope.conditions().setAvailable();
@@ -157,6 +166,28 @@ final class PoolConfig {
       Metadata.setAnnotation(config, PoolBootstrap.RENDERED, ReplacingFields.fingerprint(config));
       deleteOtherSecrets(name, RenderedSpec.keep(spec, pool, scope), scope);
     }
+  }
+
+  /**
+   * A hash of the values that the spec takes from Secrets; empty if it takes none. It includes the
+   * CA's key, so that nobody can guess a password from the name of the data Secret.
+   */
+  private static String digestReferenced(Credentials authority, BootstrapScope scope) {
+    JsonNode spec = Mapper.valueToTree(scope.object().getSpec());
+    List<String> values =
+        Stream.of("contentFrom", "passwdFrom")
+            .flatMap(field -> spec.findValues(field).stream())
+            .map(from -> from.path("secret"))
+            .map(
+                source ->
+                    StoredSecrets.secretValue(
+                            scope.snapshot(),
+                            source.path("name").asText(),
+                            source.path("key").asText())
+                        .map(ChildNames::token)
+                        .orElse("missing"))
+            .toList();
+    return values.isEmpty() ? "" : ChildNames.token(authority.key(), String.join(",", values));
   }
 
   /**

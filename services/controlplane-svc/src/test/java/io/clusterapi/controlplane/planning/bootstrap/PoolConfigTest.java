@@ -1,5 +1,6 @@
 package io.clusterapi.controlplane.planning.bootstrap;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.controlplane.config.ControlPlaneService;
@@ -21,11 +22,15 @@ import io.clusterapi.model.bootstrap.KubeadmConfigSpec;
 import io.clusterapi.model.bootstrap.PoolBootstrap;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
+import io.clusterapi.model.manifest.Limits;
+import io.clusterapi.model.manifest.Manifests;
 import io.clusterapi.model.operations.EtcdRestore;
 import io.clusterapi.model.rollout.PoolSettings;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -126,6 +131,48 @@ class PoolConfigTest {
     assertThat(data()).contains(token).doesNotContain(first);
     assertThat(revision()).isEqualTo(revision);
     assertThat(cluster.named(Secret.class, secret)).isEmpty();
+  }
+
+  @Test
+  void aChangedSecretReachesTheDataAtOnceAndReplacesNoInstance() {
+    putSecret("old-password");
+    KubeadmConfig next = Mapper.copy(config(), KubeadmConfig.class);
+    next.setSpec(
+        Mapper.value(
+            Manifests.value(
+                """
+                files: [{path: /auth, contentFrom: {secret: {name: registry, key: auth}}}]
+                users: [{name: ops, passwdFrom: {secret: {name: registry, key: hash}}}]
+                """,
+                Limits.DEFAULT),
+            KubeadmConfigSpec.class));
+    cluster.put(next);
+    settle();
+    String revision = revision();
+    String digest = digest();
+    String secret = config().getStatus().dataSecretName;
+
+    putSecret("rotated-password");
+    settle();
+
+    assertThat(data())
+        .contains("rotated-password", "rotated-password-hash")
+        .doesNotContain("old-password");
+    assertThat(cluster.named(Secret.class, secret)).isEmpty();
+    assertThat(List.of(revision(), digest())).containsExactly(revision, digest);
+  }
+
+  private void putSecret(String password) {
+    Base64.Encoder encoder = Base64.getEncoder();
+    cluster.put(
+        cluster
+            .named(Secret.class, "registry")
+            .map(SecretBuilder::new)
+            .orElseGet(
+                () -> new SecretBuilder().withNewMetadata().withName("registry").endMetadata())
+            .addToData("auth", encoder.encodeToString(password.getBytes(UTF_8)))
+            .addToData("hash", encoder.encodeToString((password + "-hash").getBytes(UTF_8)))
+            .build());
   }
 
   @Test

@@ -20,7 +20,11 @@ final class NodeadmDriver extends SecretDriver {
     super(secrets);
     this.sources =
         new SecretValues(
-            secrets, "contents", "WaitingForSecret", "SecretUnavailable", Duration.ofSeconds(5));
+            secrets,
+            "contents",
+            NodeadmData.SECRET_MISSING,
+            "SecretUnavailable",
+            Duration.ofSeconds(5));
   }
 
   @Override
