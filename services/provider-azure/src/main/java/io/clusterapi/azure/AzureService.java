@@ -9,6 +9,7 @@ import io.clusterapi.azure.lifecycle.aks.AgentPoolController;
 import io.clusterapi.azure.lifecycle.aks.AksFamily;
 import io.clusterapi.azure.lifecycle.aks.AsoAdapters;
 import io.clusterapi.azure.lifecycle.aks.DeprecatedAdapters;
+import io.clusterapi.events.MachineObserved;
 import io.clusterapi.loop.plan.ClusterPlanner;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Controller;
@@ -39,10 +40,14 @@ import io.clusterapi.provider.lifecycle.Marks;
 import io.clusterapi.provider.service.ProviderService;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.avro.specific.SpecificRecord;
 
 /** The Azure provider as the control loop sees it. */
 @Singleton
@@ -90,6 +95,16 @@ public class AzureService
   @Override
   protected List<Published<?>> furtherPublished() {
     return AKS.stream().flatMap(family -> family.published().stream()).toList();
+  }
+
+  /** A Machine's conditions tell when to read its power state. */
+  @Override
+  public Map<Class<? extends SpecificRecord>, Set<String>> unread() {
+    Map<Class<? extends SpecificRecord>, Set<String>> unread = new HashMap<>(super.unread());
+    Set<String> ofMachines = new HashSet<>(unread.get(MachineObserved.class));
+    ofMachines.remove("conditions");
+    unread.put(MachineObserved.class, Set.copyOf(ofMachines));
+    return Map.copyOf(unread);
   }
 
   @Override

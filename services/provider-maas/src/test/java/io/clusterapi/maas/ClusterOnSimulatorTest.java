@@ -61,12 +61,15 @@ class ClusterOnSimulatorTest extends MaasOnSimulator {
         () -> Boolean.FALSE.equals(machine(run, "cp-0").getStatus().machinePowered));
     run.tick();
     assertThat(behindTheName(run)).isEqualTo(before).isNotEmpty();
+    assertThat(machine(run, "cp-0").getStatus().ready).isFalse();
+    assertThat(run.provisioned("cp-0")).isTrue();
 
     faults();
     run.until(
         "it is on again",
         () -> Boolean.TRUE.equals(machine(run, "cp-0").getStatus().machinePowered));
     assertThat(behindTheName(run)).isEqualTo(before);
+    assertThat(machine(run, "cp-0").getStatus().ready).isTrue();
   }
 
   /** If the name points to an address that no machine has, MAAS reserves that address for ever. */

@@ -259,9 +259,13 @@ public final class ArmApi implements CloudApi {
     limits.take(request.method(), id);
     return switch (request.method()) {
       case "GET" -> {
+        boolean expanded =
+            "instanceView".equals(TokenEndpoint.form(request.query()).get("$expand"));
+        if (expanded && !id.isList() && id.is(AzureType.MACHINE.arm())) {
+          yield read(
+              request, verdict, id, view -> store.getWithPower(call(request, id, body, view)));
+        }
         if (id.isList() && id.is(AzureType.SCALE_SET_MACHINE.arm())) {
-          boolean expanded =
-              "instanceView".equals(TokenEndpoint.form(request.query()).get("$expand"));
           yield list(
               request, verdict, view -> ScaleSets.list(call(request, id, body, view), expanded));
         }

@@ -71,6 +71,18 @@ public final class ArmStore {
     return ArmAnswer.ok(shown(call, existing(call)));
   }
 
+  /** A virtual machine with its instance view. A deallocated one shows as stopped. */
+  ArmAnswer getWithPower(ArmCall call) {
+    Resource machine = existing(call);
+    ObjectNode shown = shown(call, machine).deepCopy();
+    shown
+        .withArray("/properties/instanceView/statuses")
+        .addObject()
+        .put(
+            "code", "PowerState/" + (machine.secret("power").equals("on") ? "running" : "stopped"));
+    return ArmAnswer.ok(shown);
+  }
+
   /** The resources of a group, of every type; Azure leaves out their properties. */
   static ArmAnswer contents(ArmCall call) {
     existing(call);

@@ -51,9 +51,19 @@ public final class InfraContract {
     return isProvisioned(cluster);
   }
 
-  /** Whether the object reports that its host exists. */
+  /** Whether the object reports that its host has been ready. That stays true. */
   public static boolean isMachineProvisioned(HasMetadata machine) {
-    return isProvisioned(machine) && !providerId(machine).isEmpty();
+    return hasBeenReady(machine) && !providerId(machine).isEmpty();
+  }
+
+  /**
+   * {@code status.ready} is false while the instance does not run. The providers that have this
+   * field first report addresses when it becomes true.
+   */
+  private static boolean hasBeenReady(HasMetadata machine) {
+    return isProvisioned(machine)
+        || (Boolean.FALSE.equals(at(machine, "status", "ready"))
+            && !list(at(machine, "status", "addresses")).isEmpty());
   }
 
   /** Null until it has a host. */
@@ -136,7 +146,7 @@ public final class InfraContract {
    */
   static void reportStall(HasMetadata host, PartPlan plan, Instant now) {
     boolean refused =
-        !isProvisioned(host)
+        !hasBeenReady(host)
             && plan.problems().stream()
                 .anyMatch(
                     part -> part.phase() == PartPhase.FAILED && INVALID.equals(part.reason()));

@@ -47,7 +47,7 @@ import org.apache.avro.specific.SpecificRecord;
 public abstract class ProviderService<
         C extends HasMetadata, M extends HasMetadata, T extends HasMetadata>
     implements ServiceDefinition {
-  /** Fields of other services' events that no provider reads. */
+  /** Fields of other services' events that a provider does not read, unless it says so. */
   public static final Map<Class<? extends SpecificRecord>, Set<String>> UNREAD =
       Map.of(
           Meta.class,
@@ -187,7 +187,7 @@ public abstract class ProviderService<
   }
 
   @Override
-  public final Map<Class<? extends SpecificRecord>, Set<String>> unread() {
+  public Map<Class<? extends SpecificRecord>, Set<String>> unread() {
     return UNREAD;
   }
 

@@ -17,12 +17,14 @@ import io.clusterapi.model.schema.FieldValidation;
 import io.clusterapi.provider.service.ProviderService;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.avro.specific.SpecificRecord;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -84,8 +86,12 @@ public abstract class FieldsContract {
 
   @Test
   void noCodeReadsFieldsOfRecordsThatAreListedAsUnread() {
-    UnreadFields.check(
-        ProviderService.UNREAD, "io.clusterapi.provider", "io.clusterapi." + provider);
+    UnreadFields.check(unread(), "io.clusterapi.provider", "io.clusterapi." + provider);
+  }
+
+  /** The fields of other services' records that the provider's service lists as unread. */
+  protected Map<Class<? extends SpecificRecord>, Set<String>> unread() {
+    return ProviderService.UNREAD;
   }
 
   @Test

@@ -126,6 +126,9 @@ public final class AwsMachineController
     instance
         .filter(part -> part.id() != null)
         .ifPresent(part -> observations(object, part, context.clusterParts()));
+    if (status.addresses != null) {
+      status.ready = instance.filter(part -> part.ready() && !isStopped(part)).isPresent();
+    }
     instance(object, conditions, plan, instance);
     if (instance.filter(part -> part.phase() == PartPhase.INTENDED).isPresent()) {
       new MachineParts(object, context, plan.parts())
@@ -186,7 +189,6 @@ public final class AwsMachineController
     status.interruptible = instance.attribute("lifecycle").equals("spot") ? true : null;
     if (instance.ready()) {
       status.addresses = addresses(instance, cluster);
-      status.ready = true;
       status.failureReason = null;
       status.failureMessage = null;
     }
@@ -278,16 +280,20 @@ public final class AwsMachineController
   }
 
   private static void running(V1Beta1Conditions conditions, PartState instance) {
-    switch (instance.attribute("state")) {
-      case "stopped", "stopping" ->
-          conditions.isFalse(
-              AwsConditions.INSTANCE,
-              Severity.Error,
-              "InstanceStopped",
-              "Instance %s is %s: start it, or delete the Machine"
-                  .formatted(instance.id(), instance.attribute("state")));
-      default -> conditions.isTrue(AwsConditions.INSTANCE);
+    if (isStopped(instance)) {
+      conditions.isFalse(
+          AwsConditions.INSTANCE,
+          Severity.Error,
+          "InstanceStopped",
+          "Instance %s is %s: start it, or delete the Machine"
+              .formatted(instance.id(), instance.attribute("state")));
+    } else {
+      conditions.isTrue(AwsConditions.INSTANCE);
     }
+  }
+
+  static boolean isStopped(PartState instance) {
+    return List.of("stopped", "stopping").contains(instance.attribute("state"));
   }
 
   private static void attached(V1Beta1Conditions conditions, Optional<PartState> target) {

@@ -5,6 +5,7 @@ import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.Instance;
 import io.clusterapi.provider.part.PartState;
 import io.clusterapi.provider.part.Parts;
+import java.util.Optional;
 
 /** Builds {@code status.bastion}. */
 final class BastionReport {
@@ -22,6 +23,17 @@ final class BastionReport {
         .filter(part -> part.id() != null)
         .map(part -> shown(object, part, parts))
         .orElse(null);
+  }
+
+  /** The message for a bastion that is stopped, and has no other problem. */
+  static Optional<String> findStop(Parts parts) {
+    return parts
+        .ready(PartKinds.KEY_BASTION)
+        .filter(part -> part.message() == null && AwsMachineController.isStopped(part))
+        .map(
+            part ->
+                "Instance %s is %s: start it, or set spec.bastion.enabled to false"
+                    .formatted(part.id(), part.attribute("state")));
   }
 
   private static Instance shown(AWSCluster object, PartState part, Parts parts) {

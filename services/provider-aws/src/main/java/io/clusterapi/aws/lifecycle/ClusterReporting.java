@@ -53,14 +53,23 @@ final class ClusterReporting {
     conditions.isTrue(AwsConditions.PRINCIPAL);
     setCredentials(conditions);
     declared.report(conditions);
+    Optional<String> stoppedBastion = BastionReport.findStop(parts);
     for (ClusterStep step : ClusterStep.values()) {
-      if (applies(step)) {
-        setStep(conditions, step);
-      } else {
+      if (!applies(step)) {
         conditions.remove(step.condition);
+      } else if (step == ClusterStep.BASTION && stoppedBastion.isPresent()) {
+        conditions.isFalse(
+            step.condition, Severity.Warning, "BastionStopped", stoppedBastion.get());
+      } else {
+        setStep(conditions, step);
       }
     }
-    status.conditions = conditions.summarize(AwsConditions.OF_CLUSTERS, AwsConditions.STEPS).list();
+    // People stop a bastion on purpose. An unavailable Cluster would stop its fleet's rollouts.
+    List<String> summarized =
+        AwsConditions.OF_CLUSTERS.stream()
+            .filter(type -> stoppedBastion.isEmpty() || !type.equals(AwsConditions.BASTION))
+            .toList();
+    status.conditions = conditions.summarize(summarized, AwsConditions.STEPS).list();
   }
 
   private boolean applies(ClusterStep step) {

@@ -89,6 +89,16 @@ public final class ArmCalls {
     return LimitedCalls.absentIfUnknown(get(account, type, id));
   }
 
+  /**
+   * The power state of a virtual machine, such as {@code deallocated}; empty if it has none or is
+   * gone. Unlike the path {@code instanceView}, the expansion needs no permission of its own.
+   */
+  Uni<String> powerState(Account account, String machine) {
+    return LimitedCalls.absentIfUnknown(
+            read(account, path(machine, ArmType.MACHINE) + "&$expand=instanceView"))
+        .map(found -> found == null ? "" : FoundScaleSet.power(found));
+  }
+
   /** Creates a resource; fails if it exists. */
   public Uni<ArmAnswer> create(Account account, ArmType type, String id, ObjectNode body) {
     return put(account, type, id, body, Map.of("If-None-Match", "*"), "Creating ");

@@ -1,5 +1,6 @@
 package io.clusterapi.azure.cloud;
 
+import io.clusterapi.azure.cloud.power.PowerStateDriver;
 import io.clusterapi.azure.planning.ArmType;
 import io.clusterapi.provider.driver.Absences;
 import io.clusterapi.provider.driver.PartDriver;
@@ -25,6 +26,7 @@ public final class AzureDrivers {
     all.add(new SizeDriver(offers));
     all.add(new CapacityDriver(offers));
     all.add(new SerialLogDriver(calls));
+    all.add(new PowerStateDriver(calls::powerState));
     all.add(new CloudConfigDriver(calls, credentials, secrets));
     for (ArmType type : ArmType.values()) {
       switch (type) {

@@ -62,15 +62,20 @@ final class FoundScaleSet {
         instance.at("/properties/osProfile/computerName").asText(),
         instance.path("zones").path(0).asText(),
         ArmDriver.state(instance),
-        status(instance, "PowerState/")
-            .map(power -> power.path("code").asText().replace("PowerState/", ""))
-            .orElse(""),
+        power(instance),
         status(instance, "ProvisioningState/failed")
             .map(failure -> failure.path("message").asText(failure.path("code").asText()))
             .map(message -> message.substring(0, Math.min(message.length(), 300)))
             .orElse(""),
         model.version(),
         !model.revision().equals(history.present().revision()));
+  }
+
+  /** The power state in the instance view of any virtual machine; empty if there is none. */
+  static String power(ObjectNode instance) {
+    return status(instance, "PowerState/")
+        .map(power -> power.path("code").asText().replace("PowerState/", ""))
+        .orElse("");
   }
 
   private static Optional<JsonNode> status(ObjectNode instance, String prefix) {

@@ -5,7 +5,9 @@ import io.clusterapi.azure.planning.AzureNames;
 import io.clusterapi.azure.planning.MachineParts;
 import io.clusterapi.azure.planning.PartKeys;
 import io.clusterapi.azure.planning.Place;
+import io.clusterapi.azure.planning.PowerState;
 import io.clusterapi.azure.planning.WindowsHosts;
+import io.clusterapi.events.MachineObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.core.MachineAddress;
 import io.clusterapi.model.infrastructure.azure.AzureCluster;
@@ -87,6 +89,20 @@ public final class AzureMachineController
   protected DesiredParts desired(
       AzureMachine object, HostContext<AzureCluster> context, Parts parts) {
     return new MachineParts(object, context, parts).desired();
+  }
+
+  @Override
+  protected DesiredParts desired(
+      AzureMachine object,
+      HostContext<AzureCluster> context,
+      Parts parts,
+      ClusterSnapshot snapshot) {
+    DesiredParts desired = desired(object, context, parts);
+    return snapshot
+        .view(MachineObserved.class, "Machine", context.request().machine())
+        .flatMap(machine -> PowerState.lookup(machine, parts))
+        .map(desired::with)
+        .orElse(desired);
   }
 
   @Override
@@ -177,7 +193,6 @@ public final class AzureMachineController
     status.vmState = state.isEmpty() ? AzureConditions.CREATING : state;
     if (machine.ready()) {
       status.addresses = addresses(name, parts);
-      status.ready = true;
     }
   }
 
@@ -209,6 +224,10 @@ public final class AzureMachineController
       PartPlan plan,
       Optional<PartState> machine) {
     AzureMachineStatus status = object.getStatus();
+    Optional<String> stop = PowerState.findStop(plan.parts());
+    if (status.addresses != null) {
+      status.ready = machine.filter(PartState::exists).isPresent() && stop.isEmpty();
+    }
     if (machine.isPresent() && ended(machine.get())) {
       status.vmState = "Deleted";
       status.failureReason = "UpdateError";
@@ -223,7 +242,15 @@ public final class AzureMachineController
     } else if (machine.map(PartState::ready).orElse(false)) {
       status.failureReason = null;
       status.failureMessage = null;
-      conditions.isTrue(AzureConditions.VM);
+      stop.ifPresentOrElse(
+          state ->
+              conditions.isFalse(
+                  AzureConditions.VM,
+                  Severity.Error,
+                  "VMStopped",
+                  "Virtual machine %s is %s: start it, or delete the Machine"
+                      .formatted(MachineParts.hostName(object, plan.parts()), state)),
+          () -> conditions.isTrue(AzureConditions.VM));
     } else {
       Optional<PartState> problem = plan.problems().stream().findFirst();
       conditions.isFalse(

@@ -1,5 +1,6 @@
 package io.clusterapi.azure.lifecycle;
 
+import io.clusterapi.azure.AzureService;
 import io.clusterapi.model.infrastructure.azure.AzureCluster;
 import io.clusterapi.model.infrastructure.azure.AzureMachine;
 import io.clusterapi.model.infrastructure.azure.AzureMachinePool;
@@ -7,8 +8,10 @@ import io.clusterapi.provider.contract.FieldsContract;
 import io.clusterapi.provider.lifecycle.InfraClusterController.Refusal;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.avro.specific.SpecificRecord;
 
 /**
  * Every field of the Azure kinds works, is refused, or is listed in the guide as without effect.
@@ -16,6 +19,11 @@ import java.util.Set;
 class AzureFieldsTest extends FieldsContract {
   AzureFieldsTest() {
     super("azure");
+  }
+
+  @Override
+  protected Map<Class<? extends SpecificRecord>, Set<String>> unread() {
+    return new AzureService().unread();
   }
 
   @Override

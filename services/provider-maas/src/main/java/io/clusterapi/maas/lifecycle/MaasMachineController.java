@@ -124,7 +124,6 @@ public final class MaasMachineController
     status.hostname = host.attribute("hostname");
     if (host.ready()) {
       status.addresses = addresses(host);
-      status.ready = true;
       status.failureReason = null;
       status.failureMessage = null;
       status.initialization = new MaasMachineStatus.Initialization();
@@ -162,6 +161,9 @@ public final class MaasMachineController
   private static void deployed(
       MaasMachine object, MaasConditions conditions, PartState host, Optional<String> bootFailure) {
     MaasMachineStatus status = object.getStatus();
+    if (status.addresses != null) {
+      status.ready = host.ready() && !host.attribute("power").equals("off");
+    }
     boolean ended = host.phase() == PartPhase.ABSENT && host.incarnation() > 0;
     if (ended) {
       status.machineState = "Released";
@@ -169,7 +171,7 @@ public final class MaasMachineController
       status.failureMessage = host.message();
       conditions.isFalse(MaasConditions.DEPLOYED, "MachineNotFound", host.message());
     } else if (host.phase() == PartPhase.FAILED) {
-      status.failureReason = Boolean.TRUE.equals(status.ready) ? "UpdateError" : "CreateError";
+      status.failureReason = status.addresses != null ? "UpdateError" : "CreateError";
       status.failureMessage = host.message();
       conditions.isFalse(
           MaasConditions.DEPLOYED,

@@ -1,0 +1,2 @@
+/** Reads whether a virtual machine runs. */
+package io.clusterapi.azure.cloud.power;
