@@ -108,7 +108,7 @@ public final class DeploymentForecast implements MachineForecast<MachineDeployme
     if (InPlaceRollout.isEligible(deployment, set, snapshot)) {
       return text + "; " + InPlaceUpdater.IN_PLANS;
     }
-    return RolloutPlanner.isOnDelete(deployment)
+    return Deployments.isOnDelete(deployment)
         ? text + "; with the OnDelete strategy, it is replaced only when you delete it"
         : text;
   }

@@ -122,7 +122,7 @@ final class DeploymentHold {
 
   /** The rotation lasts until its old sets are gone, so that no later scaling uses one of them. */
   private RolloutGate.Facts factsDuringRotation(List<MachineSet> rotated) {
-    boolean onDelete = RolloutPlanner.isOnDelete(deployment);
+    boolean onDelete = Deployments.isOnDelete(deployment);
     List<MachineSet> edited = sets.stream().filter(this::isEdited).toList();
     boolean allEdited = edited.size() == sets.size();
     boolean outdated =
@@ -173,7 +173,7 @@ final class DeploymentHold {
 
   private RolloutGate.Facts factsWithoutRotation() {
     // With OnDelete, the user replaces the Machines once the new set exists.
-    boolean byHand = current.isPresent() && RolloutPlanner.isOnDelete(deployment);
+    boolean byHand = current.isPresent() && Deployments.isOnDelete(deployment);
     List<MachineSet> old =
         byHand ? List.of() : oldSets().stream().filter(set -> !isCorrected(set)).toList();
     int machines = countMachines(old);

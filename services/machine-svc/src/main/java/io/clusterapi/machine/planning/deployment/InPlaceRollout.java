@@ -81,7 +81,7 @@ public final class InPlaceRollout {
     MachineSpec wanted = deployment.getSpec().template.spec;
     return InPlaceUpdater.exists(snapshot)
         && !Objects.isDeleting(set)
-        && !RolloutPlanner.isOnDelete(deployment)
+        && !Deployments.isOnDelete(deployment)
         && !Deployments.isOverdue(deployment, set, snapshot.now())
         && !Deployments.rolloutKey(old).equals(Deployments.rolloutKey(wanted))
         && areAlike(old.infrastructureRef, wanted.infrastructureRef)

@@ -288,7 +288,7 @@ public final class MachineDeploymentController implements Controller<MachineDepl
         !isCurrent
             && (stopped
                 ? !MachineSetController.mayCreate(set)
-                : RolloutPlanner.isOnDelete(scope.object()));
+                : Deployments.isOnDelete(scope.object()));
     boolean written = banned || scope.snapshot().featureLevel() >= Features.WORKER_METADATA.level();
     Objects.setAnnotation(set, Labels.DISABLE_CREATE, written ? Boolean.toString(banned) : null);
   }
@@ -307,7 +307,7 @@ public final class MachineDeploymentController implements Controller<MachineDepl
   private static void setReplicaAnnotations(MachineDeployment deployment, MachineSet set) {
     int desired = Deployments.replicas(deployment);
     long surge =
-        RolloutPlanner.isOnDelete(deployment) ? 0 : RolloutPlanner.maxSurge(deployment, desired);
+        Deployments.isOnDelete(deployment) ? 0 : RolloutPlanner.maxSurge(deployment, desired);
     Objects.setAnnotation(set, Labels.DESIRED_REPLICAS, Integer.toString(desired));
     Objects.setAnnotation(set, Labels.MAX_REPLICAS, Long.toString(desired + surge));
   }

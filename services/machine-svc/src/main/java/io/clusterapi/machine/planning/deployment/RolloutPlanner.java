@@ -66,7 +66,7 @@ final class RolloutPlanner {
       scale(current, desired, wanted, notes, "MachineDeployment wants " + desired + " replicas");
       return new Scaling(wanted, notes);
     }
-    boolean onDelete = isOnDelete(deployment);
+    boolean onDelete = Deployments.isOnDelete(deployment);
     int surge = onDelete ? 0 : maxSurge(deployment, desired);
 
     int room = desired + surge - oldTotal - peakReplicas(current);
@@ -103,7 +103,7 @@ final class RolloutPlanner {
     boolean several = largest.stream().filter(set -> Deployments.specReplicas(set) > 0).count() > 1;
     int limit =
         desired
-            + (several && desired > 0 && !isOnDelete(deployment)
+            + (several && desired > 0 && !Deployments.isOnDelete(deployment)
                 ? maxSurge(deployment, desired)
                 : 0);
     int total = largest.stream().mapToInt(Deployments::specReplicas).sum();
@@ -221,11 +221,6 @@ final class RolloutPlanner {
 
   static int maxSurge(MachineDeployment deployment, int desired) {
     return Amounts.resolve(rolling(deployment).map(rolling -> rolling.maxSurge), 1, desired, true);
-  }
-
-  static boolean isOnDelete(MachineDeployment deployment) {
-    MachineDeploymentSpec.Rollout rollout = deployment.getSpec().rollout;
-    return rollout != null && rollout.strategy != null && "OnDelete".equals(rollout.strategy.type);
   }
 
   private static Optional<MachineDeploymentSpec.RollingUpdate> rolling(

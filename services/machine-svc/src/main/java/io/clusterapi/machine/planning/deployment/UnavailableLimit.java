@@ -28,7 +28,7 @@ final class UnavailableLimit {
     if (declared == 0
         || target.isEmpty()
         || sets.size() == 1
-        || RolloutPlanner.isOnDelete(deployment)) {
+        || Deployments.isOnDelete(deployment)) {
       TemplateCheck.cancel(scope);
       return declared;
     }

@@ -25,6 +25,7 @@ import io.clusterapi.machine.planning.state.TemplateHold;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.Machine;
+import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachineSet;
 import io.clusterapi.model.core.MachineSetStatus;
 import io.clusterapi.planning.Note;
@@ -56,6 +57,12 @@ public final class MachineSetController implements Controller<MachineSet> {
           || (MachineController.isControlPlane(machine)
               ? mayWaitForControlPlane(set)
               : Adoption.canAdopt(set, set.getSpec().selector, machine));
+    }
+    if (change instanceof MachineDeployment owner) {
+      // Its strategy and its pause decide whether an outdated Machine is repaired.
+      return Objects.isControlledBy(set, owner)
+          && set.getStatus() != null
+          && Conditions.isTrue(set.getStatus().conditions, "Remediating");
     }
     return change instanceof ClusterDesired
         || change instanceof ClusterObserved

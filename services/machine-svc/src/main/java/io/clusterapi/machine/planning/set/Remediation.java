@@ -73,10 +73,8 @@ public final class Remediation {
         Objects.controller(set)
             .flatMap(owner -> scope.snapshot().named(MachineDeployment.class, owner.getName()))
             .filter(owner -> Objects.isControlledBy(set, owner));
-    if (deployment
-        .filter(owner -> !Deployments.isHeld(owner) && !isUpgradeHeld(owner))
-        .filter(owner -> !RolloutReasons.of(owner, set, scope.now()).isEmpty())
-        .isPresent()) {
+    Optional<MachineSet> successor = deployment.map(this::findSuccessor).orElse(Optional.of(set));
+    if (successor.isEmpty()) {
       marked.forEach(
           machine ->
               setOwnerRemediated(
@@ -100,7 +98,7 @@ public final class Remediation {
                         + deployment.orElseThrow().getSpec().remediation.maxInFlight.getValue()
                         + ")",
                     scope));
-    List<String> blocked = next.isEmpty() ? List.of() : findObstacles(next.get(0));
+    List<String> blocked = next.isEmpty() ? List.of() : findObstacles(successor.get(), next.get(0));
     for (Machine machine : next) {
       if (blocked.isEmpty()) {
         replace(machine, scope);
@@ -110,11 +108,31 @@ public final class Remediation {
     }
   }
 
-  private List<String> findObstacles(Machine first) {
-    List<String> failing = PreflightChecks.failing(set, scope.snapshot());
+  /**
+   * The set that creates the replacement of a deleted Machine. Empty if a rollout removes the
+   * Machine, which one with the strategy OnDelete never does.
+   */
+  private Optional<MachineSet> findSuccessor(MachineDeployment owner) {
+    if (Deployments.isHeld(owner)
+        || isUpgradeHeld(owner)
+        || RolloutReasons.of(owner, set, scope.now()).isEmpty()) {
+      return Optional.of(set);
+    }
+    if (!Deployments.isOnDelete(owner) || Boolean.TRUE.equals(owner.getSpec().paused)) {
+      return Optional.empty();
+    }
+    List<MachineSet> sets =
+        scope.snapshot().all(MachineSet.class).stream()
+            .filter(other -> Objects.isControlledBy(other, owner))
+            .toList();
+    return Deployments.currentSet(owner, sets, scope.now());
+  }
+
+  private List<String> findObstacles(MachineSet successor, Machine first) {
+    List<String> failing = PreflightChecks.failing(successor, scope.snapshot());
     return !failing.isEmpty()
             || TemplateCheck.passes(
-                set, first.getMetadata().getUid(), MachineReason.Remediating, scope)
+                successor, first.getMetadata().getUid(), MachineReason.Remediating, scope)
         ? failing
         : List.of(TemplateCheck.findProblem(scope).orElse(TemplateCheck.ACT));
   }

@@ -1,6 +1,7 @@
 package io.clusterapi.machine.planning.state;
 
 import io.clusterapi.model.core.MachineDeployment;
+import io.clusterapi.model.core.MachineDeploymentSpec;
 import io.clusterapi.model.core.MachineSet;
 import io.clusterapi.model.core.MachineSpec;
 import io.clusterapi.model.rollout.RolloutReport;
@@ -121,5 +122,10 @@ public final class Deployments {
                     || (report.rotation() != null
                         && report.rotation().state() == RolloutReport.State.Held))
         .isPresent();
+  }
+
+  public static boolean isOnDelete(MachineDeployment deployment) {
+    MachineDeploymentSpec.Rollout rollout = deployment.getSpec().rollout;
+    return rollout != null && rollout.strategy != null && "OnDelete".equals(rollout.strategy.type);
   }
 }

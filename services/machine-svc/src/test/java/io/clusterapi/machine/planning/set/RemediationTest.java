@@ -3,6 +3,7 @@ package io.clusterapi.machine.planning.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.events.ConditionStatus;
+import io.clusterapi.events.ControlPlaneDesired;
 import io.clusterapi.events.DeletionStage;
 import io.clusterapi.events.NodeObserved;
 import io.clusterapi.events.WorkloadObserved;
@@ -71,6 +72,56 @@ public class RemediationTest {
     world.settle();
     assertThat(world.machines()).hasSize(3).extracting(RemediationTest::name).doesNotContain(sick);
     assertThat(status("mhc").currentHealthy).isEqualTo(3);
+  }
+
+  @Test
+  void withOnDeleteAnOutdatedMachineIsReplacedFromTheNewTemplate() {
+    String sick = failOutdatedMachine(false);
+
+    assertThat(names()).hasSize(3).doesNotContain(sick);
+    assertThat(world.machines())
+        .extracting(machine -> machine.getSpec().version)
+        .containsExactlyInAnyOrder("v1.34.0", "v1.34.0", "v1.35.3");
+  }
+
+  @Test
+  void withOnDeleteARepairWaitsForTheEndOfAPause() {
+    String sick = failOutdatedMachine(true);
+    assertThat(names()).contains(sick);
+
+    MachineDeployment resumed = world.deployment();
+    resumed.getSpec().paused = false;
+    world.apply(resumed);
+    world.reactUntilQuiet();
+
+    assertThat(names()).hasSize(3).doesNotContain(sick);
+  }
+
+  /** The old version could no longer join: only the successor's counts. */
+  private String failOutdatedMachine(boolean paused) {
+    world.cluster.put(World.deployment(3, "{\"strategy\":{\"type\":\"OnDelete\"}}"));
+    world.cluster.put(check(NOT_READY));
+    world.settle();
+    world.publish(
+        ControlPlaneDesired.newBuilder()
+            .setMeta(World.meta("KubeadmControlPlane", "kcp", "uid-kcp", null))
+            .setReplicas(0)
+            .setVersion("v1.35.3")
+            .build());
+    MachineDeployment next = world.deployment();
+    next.getSpec().template.spec.version = "v1.35.3";
+    world.cluster.put(next);
+    world.settle();
+    next = world.deployment();
+    next.getSpec().paused = paused;
+    world.cluster.put(next);
+    String sick = name(0);
+    world.nodeReady(sick, false);
+    world.settle();
+    world.cluster.advance(Duration.ofSeconds(300));
+    look();
+    world.settle();
+    return sick;
   }
 
   @Test
