@@ -53,6 +53,11 @@ public final class V1Beta1Conditions {
     return set(type, "True", null, null, null);
   }
 
+  /** The same with a message, which may be null. */
+  public V1Beta1Conditions isTrue(String type, String message) {
+    return set(type, "True", null, null, message);
+  }
+
   public V1Beta1Conditions isFalse(String type, Severity severity, String reason, String message) {
     return set(type, "False", severity.name(), reason, message);
   }

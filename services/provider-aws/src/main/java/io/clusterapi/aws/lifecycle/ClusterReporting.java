@@ -54,12 +54,16 @@ final class ClusterReporting {
     setCredentials(conditions);
     declared.report(conditions);
     Optional<String> stoppedBastion = BastionReport.findStop(parts);
+    Optional<String> deletedBalancer = BalancerLoss.findDeleted(object, cluster, parts);
     for (ClusterStep step : ClusterStep.values()) {
       if (!applies(step)) {
         conditions.remove(step.condition);
       } else if (step == ClusterStep.BASTION && stoppedBastion.isPresent()) {
         conditions.isFalse(
             step.condition, Severity.Warning, "BastionStopped", stoppedBastion.get());
+      } else if (step == ClusterStep.LOAD_BALANCER && deletedBalancer.isPresent()) {
+        conditions.isFalse(
+            step.condition, Severity.Error, "LoadBalancerDeleted", deletedBalancer.get());
       } else {
         setStep(conditions, step);
       }
@@ -153,7 +157,14 @@ final class ClusterReporting {
 
   private void setStep(V1Beta1Conditions conditions, ClusterStep step) {
     List<PartState> all = parts.parts().values().stream().filter(step::covers).toList();
-    Optional<PartState> problem = all.stream().filter(part -> part.message() != null).findFirst();
+    List<PartState> problems = all.stream().filter(part -> part.message() != null).toList();
+    // A listener fails because its load balancer does, so the load balancer is the one to name.
+    Optional<PartState> problem =
+        problems.stream()
+            .filter(
+                part ->
+                    problems.stream().noneMatch(other -> part.inputs().containsKey(other.key())))
+            .findFirst();
     if (problem.isPresent()) {
       PartState part = problem.get();
       boolean lost = part.phase() == PartPhase.FAILED || part.phase() == PartPhase.ABSENT;
@@ -163,7 +174,11 @@ final class ClusterReporting {
           part.kind().equals(PartKinds.DNS) ? "WaitForDNSNameResolve" : step.failed,
           part.key() + ": " + part.message());
     } else if (!all.isEmpty() && all.stream().allMatch(PartState::ready)) {
-      conditions.isTrue(step.condition);
+      conditions.isTrue(
+          step.condition,
+          step == ClusterStep.LOAD_BALANCER
+              ? BalancerLoss.findRecreated(object, parts).orElse(null)
+              : null);
     } else {
       conditions.isFalse(
           step.condition, Severity.Info, step.underWay, "waiting for " + step.awaited);

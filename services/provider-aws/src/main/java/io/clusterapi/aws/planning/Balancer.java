@@ -7,11 +7,16 @@ import io.clusterapi.model.infrastructure.aws.IngressRule;
 import io.clusterapi.provider.part.Parts;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** The two load balancers that the API servers can have. The primary one is the endpoint. */
 public enum Balancer {
   PRIMARY("spec.controlPlaneLoadBalancer", ""),
   SECONDARY("spec.secondaryControlPlaneLoadBalancer", "-secondary");
+
+  /** An IP address, or a name that AWS assigns to a load balancer in any partition. */
+  private static final Pattern FIXED_HOST = Pattern.compile("(?i)[0-9.]+|.*:.*|.*\\.elb\\..*");
 
   private final String field;
   private final String suffix;
@@ -19,6 +24,18 @@ public enum Balancer {
   Balancer(String field, String suffix) {
     this.field = field;
     this.suffix = suffix;
+  }
+
+  /** The endpoint's host, which never changes. Empty until it is declared or written. */
+  public static Optional<String> findHost(AWSCluster cluster) {
+    return Optional.ofNullable(cluster.getSpec().controlPlaneEndpoint)
+        .map(endpoint -> endpoint.host)
+        .filter(host -> !host.isEmpty());
+  }
+
+  /** Whether that host could not lead to another load balancer, as the user's own DNS name can. */
+  public static boolean isHostFixed(AWSCluster cluster) {
+    return findHost(cluster).filter(FIXED_HOST.asMatchPredicate()).isPresent();
   }
 
   /** The load balancers of a cluster. */

@@ -214,9 +214,8 @@ final class BalancerParts {
     if (behindOwnGateway) {
       balancer = balancer.dependsOn(KEY_GATEWAY);
     }
-    // A new load balancer would have another address, and machines and kubeconfigs contain this
-    // one.
-    specs.add(primary && endpointKnown() ? balancer.irreplaceable() : balancer);
+    // A new load balancer has another address, which only the user's own DNS name can follow.
+    specs.add(primary && Balancer.isHostFixed(object) ? balancer.irreplaceable() : balancer);
     if (!classic()) {
       specs.add(
           PartSpec.of(
@@ -306,11 +305,6 @@ final class BalancerParts {
 
   private String name() {
     return which.nameIn(object, cluster);
-  }
-
-  private boolean endpointKnown() {
-    var endpoint = object.getSpec().controlPlaneEndpoint;
-    return endpoint != null && endpoint.host != null && !endpoint.host.isEmpty();
   }
 
   private static int number(Long value, int fallback) {
