@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.e2e.Caller;
+import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.e2e.stack.EventTap;
 import io.clusterapi.e2e.stack.Leaks;
 import io.clusterapi.model.operations.CredentialRotationSpec;
@@ -27,23 +28,29 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A cluster of real nodes that is to get new keys, with Pods that call it. A whole rotation of a
- * larger cluster takes too long for one test, so each subclass has its own cluster for a part.
+ * One cluster of real nodes, with Pods that call it, undoes a rotation, completes another, and is
+ * restored from an earlier snapshot. Each step starts where the one before has ended.
  */
+@Tag("long")
+@Tag("real")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(value = 45, unit = TimeUnit.MINUTES)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-abstract class RealRotationCase {
-  static final int CONTROL_PLANE = Integer.getInteger("capi.e2e.control-plane", 3);
+class RealRotationTest {
+  private static final int CONTROL_PLANE = Integer.getInteger("capi.e2e.control-plane", 3);
 
   /** Those of three authorities, of the service accounts and of the kubeconfig. */
-  static final int OLD_KEYS = 5;
-
-  static final int OLD_AND_NEW_KEYS = 2 * OLD_KEYS;
+  private static final int KEYS_OF_A_GENERATION = 5;
 
   private static final String ROTATION = "CredentialRotation";
   private static final String FULL = "full";
@@ -96,7 +103,7 @@ abstract class RealRotationCase {
   private final Map<String, String> podLogs = new TreeMap<>();
   private final Map<String, String> keys = new TreeMap<>();
   private EventTap events;
-  RealCluster cluster;
+  private RealCluster cluster;
   private Shell shell;
   private Path original;
 
@@ -129,8 +136,106 @@ abstract class RealRotationCase {
     }
   }
 
+  @Test
+  @Order(1)
+  void aRotationIsUndoneInItsSecondPhase() throws IOException, SQLException {
+    assertOldCredentials(true);
+    String authority = cluster.readSecret("demo-ca", "tls.crt");
+    create("undone", "Switch");
+    awaitStep("undone", "Trust", "Workers");
+    awaitStep("undone", "Switch", "Workers");
+
+    steer("undone", "Undo");
+    awaitStep("undone", "DropNew", "ControlPlane");
+    awaitStep("undone", "Undone", "");
+
+    assertThat(cluster.readSecret("demo-ca", "tls.crt")).isEqualTo(authority);
+    cluster.fetchKubeconfig();
+    cluster.awaitReady(1, 1);
+    assertOldCredentials(true);
+    assertNoKeyLeaks(2);
+  }
+
+  @Test
+  @Order(2)
+  void trustGoesOnAfterAKillAndNoCallIsRefused() throws IOException, SQLException {
+    scaleControlPlane(CONTROL_PLANE);
+    cluster.awaitReady(CONTROL_PLANE, 1);
+    Commands.clusterctl(cluster.adminKubeconfig(), 0, "snapshot take demo");
+
+    passUnderCalls("Trust");
+
+    assertNoKeyLeaks(2);
+  }
+
+  @Test
+  @Order(3)
+  void switchGoesOnAfterAKillAndNoCallIsRefused() throws IOException, SQLException {
+    passUnderCalls("Switch");
+
+    assertNoKeyLeaks(3);
+  }
+
+  @Test
+  @Order(4)
+  void retireGoesOnAfterAKillAndOnlyOldCredentialsAreRefused() throws IOException, SQLException {
+    passUnderCalls("Retire");
+
+    assertOldCredentials(false);
+    scaleWorkers(2);
+    cluster.awaitReady(CONTROL_PLANE, 2);
+    assertNoKeyLeaks(3);
+  }
+
+  @Test
+  @Order(5)
+  void aSnapshotFromBeforeTheRotationIsRestoredWithTheNewKeys() throws IOException, SQLException {
+    scaleControlPlane(1);
+    scaleWorkers(1);
+    cluster.awaitReady(1, 1);
+    RealCluster.apply(
+        cluster.workload(),
+        "{apiVersion: v1, kind: ConfigMap, metadata: {name: late, namespace: default}}");
+    Commands.clusterctl(cluster.adminKubeconfig(), 0, "snapshot restore demo --yes");
+
+    assertThat(cluster.workload().names("v1", "ConfigMap", RealCluster.NAMESPACE))
+        .doesNotContain("late");
+    assertThat(cluster.workload().names("v1", "Service", RealCluster.NAMESPACE)).contains("shop");
+    assertOldCredentials(false);
+    assertThat(
+            cluster
+                .workload()
+                .get("v1", "ConfigMap", "kube-system", "extension-apiserver-authentication")
+                .orElseThrow()
+                .at("/data/client-ca-file")
+                .asText())
+        .isEqualTo(cluster.readSecret("demo-ca", "tls.crt"));
+
+    // The snapshot's cluster-info names the old authority, and its Nodes are gone.
+    for (ObjectNode worker : cluster.workers()) {
+      cluster
+          .api()
+          .delete(RealCluster.CORE, "Machine", RealCluster.NAMESPACE, RealCluster.name(worker));
+    }
+    cluster.awaitReady(1, 1);
+    assertNoKeyLeaks(3);
+  }
+
+  private void scaleControlPlane(int replicas) {
+    cluster.patch(
+        RealCluster.CONTROL_PLANE,
+        "KubeadmControlPlane",
+        "demo-control-plane",
+        "spec: {replicas: " + replicas + "}");
+  }
+
+  private void scaleWorkers(int replicas) {
+    cluster.patch(
+        RealCluster.CORE, "MachineDeployment", "demo-md-0", "spec: {replicas: " + replicas + "}");
+  }
+
   /** Takes the cluster through the next phase, with a kill of controlplane-svc in it. */
-  void pass(String phase) {
+  private void pass(String phase) {
     if (phase.equals("Trust")) {
       create(FULL, phase);
     } else {
@@ -144,13 +249,8 @@ abstract class RealRotationCase {
     cluster.fetchKubeconfig();
   }
 
-  /** The same with a larger control plane, which must refuse no call of a client or a Pod. */
-  void passUnderCalls(String phase) throws IOException {
-    cluster.patch(
-        RealCluster.CONTROL_PLANE,
-        "KubeadmControlPlane",
-        "demo-control-plane",
-        "spec: {replicas: " + CONTROL_PLANE + "}");
+  /** The same, while the control plane must refuse no call of a client or a Pod. */
+  private void passUnderCalls(String phase) throws IOException {
     cluster.awaitReady(CONTROL_PLANE, 1);
     cluster.until(
         "the Pods get answers",
@@ -185,8 +285,10 @@ abstract class RealRotationCase {
   }
 
   /** No key of any phase so far is in a record, a log or the history. */
-  void assertNoKeyLeaks(int leastKeys) throws IOException, SQLException {
-    assertThat(Set.copyOf(keys.values())).as("keys").hasSizeGreaterThanOrEqualTo(leastKeys);
+  private void assertNoKeyLeaks(int generations) throws IOException, SQLException {
+    assertThat(Set.copyOf(keys.values()))
+        .as("keys")
+        .hasSizeGreaterThanOrEqualTo(generations * KEYS_OF_A_GENERATION);
     Leaks leaks = new Leaks(keys);
     String history =
         cluster
@@ -208,7 +310,7 @@ abstract class RealRotationCase {
         .collect(Collectors.groupingBy(line -> line, TreeMap::new, Collectors.counting()));
   }
 
-  void assertOldCredentials(boolean accepted) {
+  private void assertOldCredentials(boolean accepted) {
     String expect = accepted ? "" : "! ";
     String kubectl =
         "kubectl --kubeconfig '%s' --insecure-skip-tls-verify get --raw /api".formatted(original);
@@ -238,7 +340,7 @@ abstract class RealRotationCase {
         .contains(accepted ? "etcdserver" : "alert");
   }
 
-  void create(String name, String goal) {
+  private void create(String name, String goal) {
     RealCluster.apply(
         cluster.api(),
         "{apiVersion: %s, kind: %s, metadata: {name: %s, namespace: default}, spec: {clusterName: demo, advanceTo: %s, targets: %s}}"
@@ -246,12 +348,12 @@ abstract class RealRotationCase {
                 RestoreDrill.OPERATIONS, ROTATION, name, goal, CredentialRotationSpec.TARGETS));
   }
 
-  void steer(String name, String goal) {
+  private void steer(String name, String goal) {
     cluster.patch(RestoreDrill.OPERATIONS, ROTATION, name, "spec: {advanceTo: " + goal + "}");
   }
 
   /** Follows the rotation's messages until it has reached a step, and keeps that phase's keys. */
-  void awaitStep(String name, String phase, String step) {
+  private void awaitStep(String name, String phase, String step) {
     Predicate<JsonNode> reached =
         rotation ->
             rotation.at("/status/phase").asText().equals(phase)
