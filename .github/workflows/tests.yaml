@@ -47,13 +47,16 @@ jobs:
     - uses: actions/checkout@v5
       with:
         persist-credentials: false
-        # The number of commits selects the tests.
+        # The history tells which test classes have changed.
         fetch-depth: 0
     - uses: mamba-org/setup-micromamba@v2
       with:
         micromamba-binary-path: /usr/local/bin/micromamba
         init-shell: none
     - run: .ci/run
+      env:
+        CAPI_TEST_TURN: ${{ github.run_number }}
+        CAPI_TEST_SINCE: ${{ github.event.pull_request.base.sha || github.event.before }}
     - if: failure()
       uses: actions/upload-artifact@v5
       with:

@@ -2,17 +2,22 @@ package io.clusterapi.lanes;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** Chooses the parts of a run. The first part builds and installs the modules for the others. */
-record Plan(List<TestClass> classes, String newestJava) {
-  /** CI runs one of so many shares. Raise this when a run takes over 40 minutes. */
+/** Chooses the parts of a run. */
+record Plan(List<TestClass> classes, Durations durations, String newestJava) {
+  /** CI runs one of so many shares. Raise this when balanced shares take over 40 minutes. */
   static final int SHARES = 7;
+
+  /** A run may take 40 minutes. One of them is left for its preparation, and as a reserve. */
+  static final int CI_SECONDS = 39 * 60;
 
   private static final int PAIR_SHARES = 8;
   private static final int MOST_CLASSES_OF_A_PART = 10;
@@ -24,19 +29,69 @@ record Plan(List<TestClass> classes, String newestJava) {
   private static final String SIMULATION =
       "e2e/own-core e2e/own-network mvn -B -o -pl e2e surefire:test@simulated";
 
-  List<Part> ci(int turn) {
-    List<TestClass> others =
-        select(test -> test.has("ci") || (test.has("simulated") && !test.has("long")));
-    List<TestClass> chosen = named(RELEASED, REAL_CLUSTER);
-    others.removeAll(named(RELEASED, REAL_CLUSTER, PAIRS));
-    // Each share gets equally many classes of each kind.
-    others.sort(Comparator.comparing(Plan::program));
-    for (int i = turn % SHARES; i < others.size(); i += SHARES) {
-      chosen.add(others.get(i));
+  /**
+   * @param added the changed classes that run in addition to the share
+   * @param postponed the changed classes for which there is no time
+   */
+  record CiRun(List<Part> parts, List<TestClass> added, List<TestClass> postponed) {}
+
+  /** Whether the class belongs to a share. The others run in every turn, or in none. */
+  static boolean rotates(TestClass test) {
+    return (test.has("ci") || (test.has("simulated") && !test.has("long")))
+        && !List.of(RELEASED, REAL_CLUSTER, PAIRS).contains(test.name());
+  }
+
+  /** How many turns ago the share of the class ran. Zero means that it runs in this turn. */
+  int turnsSinceShare(TestClass test, int turn) {
+    return Math.floorMod(turn - durations.shareOf(test), SHARES);
+  }
+
+  /**
+   * @param changes the files that changed since the last turn, since the one before, and so on
+   */
+  CiRun ci(int turn, List<Set<String>> changes) {
+    List<TestClass> added = new ArrayList<>();
+    List<TestClass> postponed = new ArrayList<>();
+    for (TestClass test : findChanged(turn, changes)) {
+      added.add(test);
+      int seconds = durations.estimate(listCiParts(turn, added)) + durations.reserveFor(added);
+      if (seconds > CI_SECONDS) {
+        added.remove(test);
+        postponed.add(test);
+      }
     }
-    List<Part> parts = new ArrayList<>(List.of(daily(), pairs(turn % PAIR_SHARES, "-Pci")));
+    return new CiRun(listCiParts(turn, added), added, postponed);
+  }
+
+  /**
+   * The classes that changed since their share ran. The changes since the last turn come first,
+   * beginning with the shortest class. No record says which of the older ones an earlier turn had
+   * time for, so each turn tries them in another order.
+   */
+  private List<TestClass> findChanged(int turn, List<Set<String>> changes) {
+    if (changes.isEmpty()) {
+      return List.of();
+    }
+    List<TestClass> older = select(test -> rotates(test) && turnsSinceShare(test, turn) > 0);
+    older.removeIf(
+        test -> !test.isIn(changes.get(Math.min(turnsSinceShare(test, turn), changes.size()) - 1)));
+    List<TestClass> changed = select(test -> older.contains(test) && test.isIn(changes.get(0)));
+    changed.sort(Comparator.comparingInt(durations::secondsOf));
+    older.removeAll(changed);
+    Collections.shuffle(older, new Random(turn));
+    changed.addAll(older);
+    return changed;
+  }
+
+  private List<Part> listCiParts(int turn, List<TestClass> added) {
+    List<TestClass> chosen = named(RELEASED, REAL_CLUSTER);
+    chosen.addAll(select(test -> rotates(test) && turnsSinceShare(test, turn) == 0));
+    chosen.addAll(added);
+    List<Part> parts = new ArrayList<>(List.of(pairs(turn % PAIR_SHARES, "-Pci"), newestJdk()));
     parts.addAll(group(chosen, "-Pci -Dgroups=ci -Dtest.left-out=long", false));
-    parts.add(newestJdk());
+    // With the longest parts first, both workers finish at about the same time.
+    parts.sort(Comparator.comparingInt((Part part) -> durations.secondsOf(part)).reversed());
+    parts.add(0, daily());
     return parts;
   }
 
@@ -51,17 +106,10 @@ record Plan(List<TestClass> classes, String newestJava) {
       }
       chosen.addAll(found);
     }
-    List<Part> parts = new ArrayList<>(List.of(build(chosen)));
+    List<Part> parts = new ArrayList<>();
     if (patterns.isEmpty()) {
       chosen.addAll(select(test -> fullSize || !test.tags().isEmpty()));
-      List<TestClass> service = named("machine.MachineServiceTest");
-      Part containers =
-          new Part(
-              "containers",
-              "e2e/containers-lane services/machine-svc MachineServiceTest",
-              service,
-              true);
-      parts = new ArrayList<>(List.of(daily(), newestJdk(), containers));
+      parts.addAll(List.of(daily(), newestJdk(), containers()));
     }
     boolean withPairs = chosen.removeAll(named(PAIRS));
     // The short classes go first, since they find the most in a minute.
@@ -78,10 +126,18 @@ record Plan(List<TestClass> classes, String newestJava) {
   }
 
   /** The README's command. Class-data archives halve each start of a service in later tests. */
-  private Part daily() {
+  Part daily() {
     String command =
         "mvn -B -ntp clean verify -Pdaily install:install -Dmaven.test.failure.ignore -De2e.archives.skip=false";
-    return new Part("daily", command, select(test -> test.tags().isEmpty()), true);
+    return Part.fixed("daily", command, select(test -> test.tags().isEmpty()), true);
+  }
+
+  /** The script selects the same classes. */
+  private Part containers() {
+    List<TestClass> services =
+        select(
+            test -> test.module().startsWith("services/") && test.name().endsWith("ServiceTest"));
+    return Part.fixed("containers", "e2e/containers-lane", services, true);
   }
 
   /** Its one test makes Maven fetch the test runner, which parts without a network need. */
@@ -92,30 +148,28 @@ record Plan(List<TestClass> classes, String newestJava) {
     String command =
         "mvn -B -ntp install -Pci -Dtest=LanesTest -Dsurefire.failIfNoSpecifiedTests=false";
     String skips = " -Dquarkus.build.skip -De2e.archives.skip";
-    return new Part("build", quick ? command + skips : command, List.of(), true);
+    return Part.fixed("build", quick ? command + skips : command, List.of(), true);
   }
 
   private Part pairs(int share, String options) {
     String command = "%s %s -Dtest=PairsTest -Dcapi.simulation.share=%d";
-    return new Part(
+    return Part.fixed(
         "pairs-" + share, command.formatted(SIMULATION, options, share), named(PAIRS), false);
   }
 
   private Part newestJdk() {
     String command = SIMULATION + " -Dtest=LifeTest -Djvm=" + newestJava;
-    return new Part("newest-jdk", command, named(LIFE), false);
+    return Part.fixed("newest-jdk", command, named(LIFE), false);
   }
 
-  /** Classes with the same program share a JVM. A part has the name of its first class. */
+  /** Classes with the same program share a JVM. */
   private static List<Part> group(List<TestClass> chosen, String options, boolean alone) {
     List<Part> parts = new ArrayList<>();
     for (String program : chosen.stream().map(Plan::program).distinct().toList()) {
       List<TestClass> all = chosen.stream().filter(test -> program(test).equals(program)).toList();
       for (int i = 0; i < all.size(); i += MOST_CLASSES_OF_A_PART) {
         List<TestClass> some = all.stream().skip(i).limit(MOST_CLASSES_OF_A_PART).toList();
-        List<String> names = some.stream().map(test -> TestClass.PACKAGE + test.name()).toList();
-        String command = program + " " + options + " -Dtest=" + String.join(",", names);
-        parts.add(new Part(some.get(0).name(), command, some, alone));
+        parts.add(Part.of(program + " " + options, some, alone));
       }
     }
     return parts;

@@ -1,5 +1,6 @@
 package io.clusterapi.lanes;
 
+import io.clusterapi.lanes.TestResult.State;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,12 +13,26 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
-/** Runs parts, two at a time, and remembers those that passed. */
+/** Runs parts, two at a time. */
 final class Run {
-  record Outcome(int exitCode, List<TestResult> tests, List<String> failures) {}
+  record Outcome(Part part, int exitCode, double seconds, Reports reports, List<String> failures) {
+    boolean hasPassedTest() {
+      return reports.tests().stream().anyMatch(test -> test.state() == State.PASSED);
+    }
+
+    boolean hasPassedTest(TestClass of) {
+      return reports.tests().stream()
+          .anyMatch(test -> test.state() == State.PASSED && test.isNamedBy(of.name()));
+    }
+  }
+
+  /** Is told each outcome at once, so that an interrupted run keeps its results. */
+  interface Listener {
+    void onOutcome(Outcome outcome) throws IOException;
+  }
 
   private final Path folder;
-  private final String sources;
+  private final Listener listener;
   private final List<String> options;
   private final List<String> allowedSkips;
   private final List<Process> processes = new ArrayList<>();
@@ -26,12 +41,11 @@ final class Run {
   /**
    * Prepares a run whose logs and reports go into the folder.
    *
-   * @param sources a digest of the checkout; the result of other sources does not count
    * @param options further options for Maven
    */
-  Run(Path folder, String sources, List<String> options, List<String> allowedSkips) {
+  Run(Path folder, List<String> options, List<String> allowedSkips, Listener listener) {
     this.folder = folder;
-    this.sources = sources;
+    this.listener = listener;
     this.options = options;
     this.allowedSkips = allowedSkips;
   }
@@ -55,15 +69,6 @@ final class Run {
     return process;
   }
 
-  boolean hasPassed(Part part) throws IOException {
-    Path file = folder.resolve(part.name()).resolve("passed");
-    return Files.exists(file) && Files.readString(file).equals(inputs(part));
-  }
-
-  private String inputs(Part part) {
-    return sources + "\n" + part.command() + "\n" + options;
-  }
-
   List<Outcome> runAll(List<Part> parts) throws InterruptedException, ExecutionException {
     List<Outcome> outcomes = new ArrayList<>();
     for (boolean alone : List.of(false, true)) {
@@ -82,21 +87,20 @@ final class Run {
     Path own = folder.resolve(part.name());
     long began = System.nanoTime();
     int exitCode = start(part, own).waitFor();
-    List<TestResult> tests = TestResult.read(own);
-    List<String> failures = part.judge(exitCode, tests, allowedSkips);
+    double seconds = (System.nanoTime() - began) / 1e9;
+    Reports reports = Reports.read(own);
+    List<String> failures = part.judge(exitCode, reports.tests(), allowedSkips);
+    Outcome outcome = new Outcome(part, exitCode, seconds, reports, failures);
+    String verdict = outcome.hasPassedTest() ? "passed" : "skipped";
     System.out.printf(
-        "%s %5.0f s %5d tests  %s%n",
-        failures.isEmpty() ? "passed" : "FAILED",
-        (System.nanoTime() - began) / 1e9,
-        tests.size(),
-        own);
-    if (failures.isEmpty()) {
-      Files.writeString(own.resolve("passed"), inputs(part));
-    } else {
+        "%-7s %5.0f s %5d tests  %s%n",
+        failures.isEmpty() ? verdict : "FAILED", seconds, reports.tests().size(), own);
+    listener.onOutcome(outcome);
+    if (!failures.isEmpty()) {
       List<String> log = Files.readAllLines(own.resolve("log"), StandardCharsets.ISO_8859_1);
       log.stream().skip(Math.max(0, log.size() - 40)).forEach(System.out::println);
       failures.forEach(System.out::println);
     }
-    return new Outcome(exitCode, tests, failures);
+    return outcome;
   }
 }

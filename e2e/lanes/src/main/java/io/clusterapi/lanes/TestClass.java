@@ -16,8 +16,9 @@ import java.util.stream.Stream;
  *
  * @param name its name below {@code io.clusterapi}, such as {@code e2e.fault.KillTest}
  * @param tags the tags of the class, its superclasses and their methods
+ * @param sources the files of the class and its superclasses, relative to the checkout
  */
-record TestClass(String module, String name, Set<String> tags) {
+record TestClass(String module, String name, Set<String> tags, List<String> sources) {
   static final String PACKAGE = "io.clusterapi.";
   private static final String TEST =
       "(?m)^ +@(Test(Factory|Template)?|(Parameterized|Repeated)Test|Property|Example)\\b";
@@ -32,35 +33,51 @@ record TestClass(String module, String name, Set<String> tags) {
       }
     }
     Map<String, Path> byName = new TreeMap<>();
-    modules.keySet().forEach(file -> byName.put(nameOf(file), file));
+    modules.keySet().forEach(file -> byName.put(nameOf(file.toString()), file));
     List<TestClass> classes = new ArrayList<>();
     for (Path file : modules.keySet()) {
-      String text = readWithParents(file, byName).replace("\n@Simulated", "\n@Tag(\"simulated\")");
-      if (!find("(?m)^((public |final )*class) ", Files.readString(file)).isEmpty()
+      Map<Path, String> hierarchy = readWithParents(file, byName);
+      String text =
+          String.join("", hierarchy.values()).replace("\n@Simulated", "\n@Tag(\"simulated\")");
+      if (!find("(?m)^((public |final )*class) ", hierarchy.get(file)).isEmpty()
           && !find(TEST, text).isEmpty()) {
         List<String> tags = find("(?m)^ *@[a-z.]*Tag\\(\"?([^\")]+)", text);
-        classes.add(new TestClass(modules.get(file), nameOf(file), Set.copyOf(tags)));
+        List<String> sources =
+            hierarchy.keySet().stream().map(one -> root.relativize(one).toString()).toList();
+        classes.add(
+            new TestClass(modules.get(file), nameOf(file.toString()), Set.copyOf(tags), sources));
       }
     }
     return classes;
   }
 
-  private static String readWithParents(Path file, Map<String, Path> byName) throws IOException {
-    String text = file != null && Files.exists(file) ? Files.readString(file) : "";
+  private static Map<Path, String> readWithParents(Path file, Map<String, Path> byName)
+      throws IOException {
+    Map<Path, String> texts = new TreeMap<>();
+    if (file == null || !Files.exists(file)) {
+      return texts;
+    }
+    String text = Files.readString(file);
+    texts.put(file, text);
     for (String parent : find("(?m)^(?:\\w+ )*class \\w+(?:<[^{]*?>)?\\s+extends (\\w+)", text)) {
       List<String> imported = find("import " + PACKAGE + "([\\w.]+\\." + parent + ");", text);
       Path sibling = file.resolveSibling(parent + ".java");
-      text += readWithParents(imported.isEmpty() ? sibling : byName.get(imported.get(0)), byName);
+      texts.putAll(
+          readWithParents(imported.isEmpty() ? sibling : byName.get(imported.get(0)), byName));
     }
-    return text;
+    return texts;
   }
 
-  private static String nameOf(Path file) {
-    return file.toString().replaceAll(".*/java/io/clusterapi/|\\.java$", "").replace('/', '.');
+  static String nameOf(String file) {
+    return file.replaceAll(".*/java/io/clusterapi/|\\.java$", "").replace('/', '.');
   }
 
   private static List<String> find(String pattern, String text) {
     return Pattern.compile(pattern).matcher(text).results().map(match -> match.group(1)).toList();
+  }
+
+  boolean isIn(Set<String> files) {
+    return sources.stream().anyMatch(files::contains);
   }
 
   boolean has(String tag) {

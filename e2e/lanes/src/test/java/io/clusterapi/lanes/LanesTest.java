@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardWatchEventKinds;
 import java.nio.file.WatchService;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -25,13 +28,21 @@ class LanesTest {
 
   @BeforeAll
   static void read() throws IOException {
-    plan = new Plan(TestClass.findAll(ROOT), "java");
+    plan = new Plan(TestClass.findAll(ROOT), Durations.read(ROOT.resolve(Durations.FILE)), "java");
   }
 
   @Test
   void eachClassHasANameAndTagsThatMavenFinds() throws IOException {
     assertThat(plan.classes())
-        .contains(new TestClass("services/provider-maas", "maas.MaasInheritanceTest", Set.of("ci")))
+        .anySatisfy(
+            test -> {
+              assertThat(test.name()).isEqualTo("maas.MaasInheritanceTest");
+              assertThat(test.module()).isEqualTo("services/provider-maas");
+              assertThat(test.tags()).containsExactly("ci");
+              assertThat(test.sources())
+                  .hasSizeGreaterThan(1)
+                  .allMatch(file -> Files.exists(ROOT.resolve(file)));
+            })
         .allMatch(test -> Set.of("ci", "long", "real", "simulated").containsAll(test.tags()))
         .map(TestClass::name)
         .doesNotHaveDuplicates()
@@ -63,7 +74,7 @@ class LanesTest {
   void consecutiveTurnsReachEachClassThatIsNotLong() {
     List<TestClass> leftOut = new ArrayList<>(plan.classes());
     for (int turn = 100; turn < 100 + Plan.SHARES; turn++) {
-      List<TestClass> taken = Lanes.listClasses(plan.ci(turn));
+      List<TestClass> taken = Lanes.listClasses(plan.ci(turn, List.of()).parts());
       assertThat(taken)
           .map(TestClass::name)
           .contains("e2e.ReleasedStoreTest", "e2e.real.RealClusterTest", "e2e.pairs.PairsTest");
@@ -73,9 +84,27 @@ class LanesTest {
   }
 
   @Test
+  void theContainersPartHasATestOfEachService() throws IOException {
+    Part containers =
+        plan.all(List.of(), false).stream()
+            .filter(part -> part.name().equals("containers"))
+            .findFirst()
+            .orElseThrow();
+    try (Stream<Path> services = Files.list(ROOT.resolve("services"))) {
+      assertThat(services.filter(one -> Files.exists(one.resolve("pom.xml"))))
+          .isNotEmpty()
+          .allSatisfy(
+              service ->
+                  assertThat(containers.classes())
+                      .map(TestClass::module)
+                      .contains(ROOT.relativize(service).toString()));
+    }
+  }
+
+  @Test
   void aReleaseTakesEachClassAndAPatternItsOwn() {
     assertThat(Lanes.listClasses(plan.all(List.of(), false))).containsAll(plan.classes());
-    assertThat(Lanes.listClasses(plan.all(List.of("^lanes", "RealSt.ry"), false)))
+    assertThat(Lanes.listClasses(plan.all(List.of("^lanes.Lanes", "RealSt.ry"), false)))
         .map(TestClass::name)
         .containsExactlyInAnyOrder("lanes.LanesTest", "e2e.real.RealStoryTest");
     assertThatThrownBy(() -> plan.all(List.of("Nonsense"), false)).hasMessageContaining("Nonsense");
@@ -90,27 +119,63 @@ class LanesTest {
     "B,    one,         '',                         0, A ran no test.",
     "A,    one,         '',                         3, The part a ended with exit code 3."
   })
-  void onlyAPassedPartIsRememberedForTheSameSources(
+  void onlyAPartThatPassedATestIsRememberedForTheSameInputs(
       String type, String method, String result, int exitCode, String failure, @TempDir Path folder)
       throws Exception {
     String report =
         "<testsuite><testcase classname='io.clusterapi.%s' name='%s'>%s</testcase></testsuite>";
     String script = "echo \"$0\" >\"$CAPI_TEST_REPORTS/TEST-a.xml\"; exit " + exitCode;
     List<String> options = List.of(script, report.formatted(type, method, result));
-    Part part = new Part("a", "sh -c", List.of(new TestClass("m", "A", Set.of())), false);
-    Run run = new Run(folder, "sources", options, List.of("A#optional"));
+    Part part =
+        Part.fixed("a", "sh -c", List.of(new TestClass("m", "A", Set.of(), List.of())), false);
+    PassedParts passed = new PassedParts(folder.resolve("passed"), _classes -> "sources");
+    Run run = new Run(folder, options, List.of("A#optional"), passed::record);
 
     assertThat(String.join("", run.runAll(List.of(part)).get(0).failures())).isEqualTo(failure);
-    assertThat(run.hasPassed(part)).isEqualTo(failure.isEmpty());
-    assertThat(new Run(folder, "edited", options, List.of()).hasPassed(part)).isFalse();
+    assertThat(passed.findOpen(part).isEmpty()).isEqualTo(failure.isEmpty() && result.isEmpty());
+    assertThat(new PassedParts(passed.directory(), _classes -> "edited").findOpen(part))
+        .contains(part);
+  }
+
+  @Test
+  void aCommandThatReportsNoTestFails() {
+    assertThat(Plan.build(List.of()).judge(0, List.of(), List.of()))
+        .containsExactly("The part build ran no test.");
+  }
+
+  @Test
+  void aPartRunsAgainOnlyItsClassesThatAreNewOrSkippedOrHaveFailedSince(@TempDir Path folder)
+      throws IOException {
+    List<TestClass> classes =
+        Stream.of("New", "Passed", "Skipped")
+            .map(name -> new TestClass("m", name, Set.of("ci"), List.of()))
+            .toList();
+    Part earlier = Part.of("mvn", classes.subList(1, 3), false);
+    Part later = Part.of("mvn", classes, false);
+    Reports reports =
+        new Reports(
+            List.of(
+                new TestResult("Passed", "one", TestResult.State.PASSED, ""),
+                new TestResult("Skipped", "one", TestResult.State.SKIPPED, "")),
+            Map.of());
+    PassedParts passed = new PassedParts(folder, Object::toString);
+
+    passed.record(new Run.Outcome(earlier, 0, 1, reports, List.of()));
+    assertThat(passed.findOpen(later))
+        .map(Part::command)
+        .contains("mvn -Dtest=io.clusterapi.New,io.clusterapi.Skipped");
+
+    passed.record(new Run.Outcome(earlier, 1, 1, reports, List.of("The JVM crashed.")));
+    assertThat(passed.findOpen(later)).contains(later);
   }
 
   @Test
   @Timeout(30)
   void aStoppedRunEndsItsPartAndStartsNoOther(@TempDir Path folder) throws Exception {
-    Part endless = new Part("endless", "sleep 60", List.of(), true);
-    Part next = new Part("next", "true", List.of(), true);
-    Run run = new Run(folder, "sources", List.of(), List.of());
+    Part endless = Part.fixed("endless", "sleep 60", List.of(), true);
+    Part next = Part.fixed("next", "true", List.of(), true);
+    List<Run.Outcome> outcomes = new ArrayList<>();
+    Run run = new Run(folder, List.of(), List.of(), outcomes::add);
     FutureTask<?> task = new FutureTask<>(() -> run.runAll(List.of(endless, next)));
     try (WatchService newFolders = folder.getFileSystem().newWatchService()) {
       folder.register(newFolders, StandardWatchEventKinds.ENTRY_CREATE);
@@ -121,7 +186,7 @@ class LanesTest {
     run.stop();
 
     assertThatThrownBy(task::get).hasMessageContaining("stopped before the part next");
-    assertThat(run.hasPassed(endless)).isFalse();
+    assertThat(outcomes).allMatch(outcome -> !outcome.failures().isEmpty());
     assertThat(folder.resolve("next")).doesNotExist();
   }
 }
