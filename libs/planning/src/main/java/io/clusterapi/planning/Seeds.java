@@ -4,7 +4,7 @@ import java.util.stream.IntStream;
 
 /**
  * The seeds for tests that play planners to a {@link FixedPoint}. The long lane plays 400 seeds. A
- * CI run plays a quarter, which changes with each commit. {@code -Dcapi.test.seeds=10000} plays
+ * CI run plays a quarter, which changes with each turn. {@code -Dcapi.test.seeds=10000} plays
  * more.
  */
 public final class Seeds {
