@@ -1,4 +1,4 @@
-# Tests a service against the official images of Kafka and PostgreSQL.
+# Tests every service against the official images of Kafka and PostgreSQL.
 # This workflow has not run on GitHub yet. See docs/releasing.md.
 name: Testcontainers
 on:
@@ -20,4 +20,4 @@ jobs:
         distribution: temurin
         java-version: 17
         cache: maven
-    - run: mvn -B -ntp verify -Pcontainers -pl services/machine-svc -am
+    - run: e2e/containers-lane --docker
