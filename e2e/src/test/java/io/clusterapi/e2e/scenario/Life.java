@@ -7,6 +7,7 @@ import io.clusterapi.e2e.fault.FaultCluster;
 import io.clusterapi.e2e.fault.Recording;
 import io.clusterapi.e2e.stack.SimulatedRun;
 import io.clusterapi.e2e.stack.Stack;
+import io.clusterapi.e2e.stack.StoredBytesInvariant;
 import io.clusterapi.events.ClusterObserved;
 import io.clusterapi.events.DeletionStage;
 import io.clusterapi.schemas.EventCodec;
@@ -42,6 +43,8 @@ final class Life {
           () -> {
             run.close();
             assertDeletionStagesInOrder(stack);
+            assertThat(StoredBytesInvariant.check(stack.local(), ""))
+                .contains("Cluster", "Machine", "KubeadmConfig", "AWSCluster", "AWSMachine");
             return new Result(Journal.of(stack.events().records()), took);
           });
     }

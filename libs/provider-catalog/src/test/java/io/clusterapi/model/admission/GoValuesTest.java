@@ -36,6 +36,10 @@ class GoValuesTest {
                   "'2031-03-04T02:00Z'",
                   "'2031-03-04t02:00:00Z'",
                   "'2031-03-04T02:00:00z'",
+                  "'2031-03-04T02:00:00.Z'",
+                  "'2031-03-04t02:00:00.123Z'",
+                  "'2031-03-04T02:00:00.123z'",
+                  "'2031-03-04T02:00:00.123+01'",
                   "'2031-03-04T02:00:00+01'",
                   "'2031-03-04T02:00:00+01:00:30'",
                   "'+12031-03-04T02:00:00Z'"),
@@ -47,6 +51,22 @@ class GoValuesTest {
               List.of(
                   "{type: number, minimum: 0.5}",
                   "{type: object, properties: {a: {type: string, required: true}}}"));
+
+  /** Values that Go decodes, by their type. */
+  private static final Map<String, List<String>> DECODABLE =
+      Map.of(
+          "date-time",
+              List.of(
+                  "'2031-03-04T02:00:00Z'",
+                  "'2031-03-04T02:00:00.1Z'",
+                  "'2031-03-04T02:00:00.123Z'",
+                  "'2031-03-04T02:00:00.123456789Z'",
+                  "'2031-03-04T02:00:00+01:00'",
+                  "null"),
+          "duration", List.of("5m", "1h30m0s", "'0'"),
+          "byte", List.of("dGVzdA==", "''"),
+          "int-or-string", List.of("1", "-1", "25%"),
+          "quantity", List.of("1", "500m", "'0.5'", "2Gi"));
 
   private record Field(Kind kind, JsonPointer place, JsonNode schema) {
     String type() {
@@ -95,6 +115,27 @@ class GoValuesTest {
     assertThat(schema.decodable(good)).as(what).isSameAs(good);
     if (!field.name().equals("key")) {
       assertThat(schema.isSurelyDecodable(bad.toString())).as(what).isFalse();
+    }
+  }
+
+  /** Otherwise a list parses each such object. Only a variable's schema needs that. */
+  @Test
+  void theTextOfEachKindShowsThatItsValidValuesAreDecodable() {
+    for (Kind kind : Kinds.all()) {
+      ObjectSchema schema = Schemas.of(kind);
+      ObjectNode sample = SchemaSample.of(kind, name -> !name.equals("variables"));
+      assertThat(schema.isSurelyDecodable(sample.toString())).as(kind.kind()).isTrue();
+      for (Field field : fields(kind)) {
+        if (DECODABLE.containsKey(field.type()) && !sample.at(field.place()).isMissingNode()) {
+          ObjectNode object = only(sample, field.place());
+          for (String yaml : DECODABLE.get(field.type())) {
+            ((ObjectNode) object.at(field.place().head())).set(field.name(), value(yaml));
+            String what = field + " " + yaml;
+            assertThat(schema.isSurelyDecodable(object.toString())).as(what).isTrue();
+            assertThat(schema.decodable(object)).as(what).isSameAs(object);
+          }
+        }
+      }
     }
   }
 

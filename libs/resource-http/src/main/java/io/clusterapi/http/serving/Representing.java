@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.http.protocol.Representation;
 import io.clusterapi.http.protocol.Tables;
 import io.clusterapi.http.protocol.Tables.IncludeObject;
+import io.clusterapi.model.Kind;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Schemas;
 import io.clusterapi.model.conditions.Reconciling;
@@ -18,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Stored objects in the version and shape a request wants. */
-final class Representing {
+public final class Representing {
   private static final TokenFilter METADATA = new JsonPointerBasedFilter("/metadata");
 
   private final ObjectRules rules;
@@ -33,9 +34,14 @@ final class Representing {
   static boolean isAsStored(Call call, String stored) {
     return call.representation().equals(Representation.JSON)
         && call.path().version().equals(call.kind().storageVersion())
-        && Conversion.isShownAsStored(call.kind().kind())
-        && !Reconciling.mayBeNew(call.kind().kind(), stored)
-        && Schemas.of(call.kind()).isSurelyDecodable(stored);
+        && isShownAsStored(call.kind(), stored);
+  }
+
+  /** Whether a client of the storage version gets this text unchanged. It does not parse it. */
+  public static boolean isShownAsStored(Kind kind, String stored) {
+    return Conversion.isShownAsStored(kind.kind())
+        && !Reconciling.mayBeNew(kind.kind(), stored)
+        && Schemas.of(kind).isSurelyDecodable(stored);
   }
 
   /** Parses as much of a stored object as the wanted shape needs. */

@@ -3,6 +3,7 @@ package io.clusterapi.model.schema;
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -51,11 +52,17 @@ public final class UndecodableValues {
     }
   }
 
-  /** Whether a stored time has the form of nearly all, which needs no parsing. */
+  /**
+   * Whether a stored time has the form of nearly all, which needs no parsing: UTC, with seconds and
+   * perhaps their fraction. Java has parsed each stored time, so its digits are valid.
+   */
   private static boolean isPlainTime(String text) {
-    return text.length() == PLAIN_TIME_LENGTH
+    int length = text.length();
+    boolean hasFraction =
+        length > PLAIN_TIME_LENGTH + 1 && text.charAt(PLAIN_TIME_LENGTH - 1) == '.';
+    return (length == PLAIN_TIME_LENGTH || hasFraction)
         && text.charAt(10) == 'T'
-        && text.charAt(PLAIN_TIME_LENGTH - 1) == 'Z';
+        && text.charAt(length - 1) == 'Z';
   }
 
   /** An object with the shown value wherever it has the stored one. The argument is not changed. */
@@ -98,7 +105,8 @@ public final class UndecodableValues {
    * skips maps: the API rewrites the base64 of a Secret, and only providers write capacities.
    */
   static final class Screen {
-    private static final Pattern LONG_NUMBER = Pattern.compile(":\\s*-?\\d{10}");
+    private static final Pattern NULL = Pattern.compile("null");
+    private static final Pattern NULL_OR_SHORT_INTEGER = Pattern.compile("null|-?\\d{1,9}[,}]");
 
     /**
      * @param name in quotes
@@ -143,13 +151,26 @@ public final class UndecodableValues {
       return true;
     }
 
+    /**
+     * Checks the value after a colon, if it is null, a short integer or a string without escapes.
+     */
     private static boolean isPlain(GoType type, String json, int colon) {
-      if (type == GoType.INT_OR_STRING) {
-        return !LONG_NUMBER.matcher(json).region(colon, json.length()).lookingAt();
+      if (type == GoType.VARIABLE_SCHEMA) {
+        return false;
       }
-      int start = json.indexOf('"', colon) + 1;
-      int end = json.indexOf('"', start);
-      return type == GoType.TIME && end >= start && isPlainTime(json.substring(start, end));
+      int start = colon + 1;
+      if (!json.startsWith("\"", start)) {
+        Pattern plain =
+            type == GoType.INT_OR_STRING || type == GoType.QUANTITY ? NULL_OR_SHORT_INTEGER : NULL;
+        return plain.matcher(json).region(start, json.length()).lookingAt();
+      }
+      int end = json.indexOf('"', start + 1);
+      if (end < 0) {
+        return false;
+      }
+      String text = json.substring(start + 1, end);
+      return (type == GoType.TIME && isPlainTime(text))
+          || (text.indexOf('\\') < 0 && type.problem(TextNode.valueOf(text)).isEmpty());
     }
   }
 }
