@@ -9,6 +9,8 @@
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><optional>true</optional></dependency>
     <!-- Only sealed files need it. -->
     <dependency><groupId>com.google.crypto.tink</groupId><artifactId>tink</artifactId><optional>true</optional></dependency>
+    <!-- Only NativeCryptography needs it. It is built for one platform, so clusterctl does without it. -->
+    <dependency><groupId>software.amazon.cryptools</groupId><artifactId>AmazonCorrettoCryptoProvider</artifactId><classifier>${corretto-crypto.classifier}</classifier><optional>true</optional></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>

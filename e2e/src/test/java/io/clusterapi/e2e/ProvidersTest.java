@@ -8,6 +8,7 @@ import io.clusterapi.clusterctl.Applied;
 import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Stack;
+import io.clusterapi.e2e.stack.StoredBytesInvariant;
 import io.clusterapi.e2e.stack.StoredRows;
 import io.clusterapi.e2e.stack.StoredWhole;
 import io.clusterapi.e2e.stack.TestCluster;
@@ -18,12 +19,16 @@ import io.clusterapi.local.LedgerReader;
 import io.clusterapi.local.cluster.Bundle;
 import io.clusterapi.local.cluster.Recipe;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /**
  * A cluster of each provider, made at once from upstream's own templates: all become ready, scale,
@@ -96,6 +101,22 @@ class ProvidersTest {
     assertThat(LedgerReader.read(stack.local().port(Component.SIMULATOR), true))
         .filteredOn(entry -> all.containsKey(entry.path("cloud").asText()))
         .isEmpty();
+    assertThat(StoredBytesInvariant.check(stack.local(), PREFIX))
+        .contains("Cluster", "AWSMachine", "AzureMachine", "MaasMachine", "VSphereMachine");
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void theGatewayAndEachServiceLoadTheNativeCryptography() {
+    assertThat(Component.simulatedStackServices())
+        .contains(Component.GATEWAY)
+        .allSatisfy(
+            service ->
+                assertThat(
+                        Files.readAllLines(
+                            Path.of("/proc/%d/maps".formatted(stack.local().pid(service)))))
+                    .as(service.id())
+                    .anyMatch(line -> line.contains("libamazonCorrettoCryptoProvider")));
   }
 
   /**

@@ -1,12 +1,12 @@
 package io.clusterapi.simulation;
 
+import io.clusterapi.certificates.NativeCryptography;
 import io.clusterapi.clusterctl.command.Clusterctl;
 import io.clusterapi.local.Options;
 import io.clusterapi.simulation.agent.Agent;
 import io.clusterapi.simulation.fault.Account;
 import io.clusterapi.simulation.kernel.Scheduler;
 import io.clusterapi.simulation.kernel.VirtualProcess;
-import io.clusterapi.workload.NativeCryptography;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

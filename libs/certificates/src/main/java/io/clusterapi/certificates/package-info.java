@@ -1,5 +1,5 @@
 /**
- * Reads and writes PEM, sets up TLS and signs certificates. Signing needs {@code bcpkix-jdk18on};
- * the rest needs only the JDK.
+ * Reads and writes PEM, sets up TLS and signs certificates. Signing needs {@code bcpkix-jdk18on},
+ * and {@code NativeCryptography} needs Corretto's provider. The rest needs only the JDK.
  */
 package io.clusterapi.certificates;

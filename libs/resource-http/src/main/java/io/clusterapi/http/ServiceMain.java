@@ -1,5 +1,6 @@
 package io.clusterapi.http;
 
+import io.clusterapi.certificates.NativeCryptography;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.annotations.QuarkusMain;
 import sun.misc.Signal;
@@ -12,6 +13,7 @@ public final class ServiceMain {
   public static void main(String... arguments) {
     // Java's own handler does the same with the code 143, which Kubernetes shows as an error.
     Signal.handle(new Signal("TERM"), signal -> System.exit(0));
+    NativeCryptography.prefer();
     Quarkus.run(arguments);
   }
 }

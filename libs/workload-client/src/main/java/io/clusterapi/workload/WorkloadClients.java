@@ -1,5 +1,6 @@
 package io.clusterapi.workload;
 
+import io.clusterapi.certificates.NativeCryptography;
 import io.clusterapi.workload.api.ApiConnection;
 import io.clusterapi.workload.api.NameServers;
 import io.clusterapi.workload.api.WorkloadSettings;

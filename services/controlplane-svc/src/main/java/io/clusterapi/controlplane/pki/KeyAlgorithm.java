@@ -1,6 +1,6 @@
 package io.clusterapi.controlplane.pki;
 
-import io.clusterapi.workload.NativeCryptography;
+import io.clusterapi.certificates.NativeCryptography;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;

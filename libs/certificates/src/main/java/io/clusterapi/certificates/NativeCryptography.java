@@ -1,4 +1,4 @@
-package io.clusterapi.workload;
+package io.clusterapi.certificates;
 
 import com.amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider;
 import java.security.Security;
@@ -11,6 +11,10 @@ import java.security.Security;
  * compiler. The native code takes 60 ms from the start.
  *
  * <p>Elliptic keys would be cheaper, but users see these keys, and kubeadm makes RSA.
+ *
+ * <p>TLS needs it too: the first compiler does not use the processor's AES instructions, so Java's
+ * code encrypts 30 MB in a second, and the native code 2 GB. A connection keeps the cipher with
+ * which it began, so a process must call this class before it connects.
  */
 public final class NativeCryptography {
   private static final boolean AVAILABLE = install();
