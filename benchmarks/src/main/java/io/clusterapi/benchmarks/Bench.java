@@ -84,6 +84,7 @@ public final class Bench implements Runnable {
         new RepublishBenchmark(),
         new ReplicasBenchmark(),
         new IdleBenchmark(),
+        new HeapBenchmark(),
         new CompareBenchmark(),
         new CompilerBenchmark(),
         new MachinesBenchmark(),

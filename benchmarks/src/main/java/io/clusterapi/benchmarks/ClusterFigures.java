@@ -47,7 +47,7 @@ record ClusterFigures(Samples figures, int count) {
     figures.add("apply to ready, p50", "s", Measurement.percentile(latencies, 50));
     figures.add("apply to ready, p99", "s", Measurement.percentile(latencies, 99));
     double cpuOfClusters = made.stackCpu() - idle.stackCpu() / idle.seconds() * made.seconds();
-    figures.add("CPU of a cluster", "CPU-s", made.stackCpu() / count, 0.6);
+    figures.add("CPU of a cluster", "CPU-s", made.stackCpu() / count);
     figures.add("CPU of a cluster, idle taken off", "CPU-s", cpuOfClusters / count);
     made.cpu()
         .forEach(
@@ -101,8 +101,7 @@ record ClusterFigures(Samples figures, int count) {
         live.entrySet().stream()
             .filter(each -> SERVICES.contains(each.getKey()))
             .mapToDouble(Map.Entry::getValue)
-            .sum(),
-        90);
+            .sum());
     live.forEach(
         (component, kilobytes) ->
             figures.add("live objects of a cluster in " + component, "kB", kilobytes));

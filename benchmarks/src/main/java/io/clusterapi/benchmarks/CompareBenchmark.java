@@ -3,6 +3,10 @@ package io.clusterapi.benchmarks;
 import io.clusterapi.benchmarks.clusters.ClusterBatch;
 import io.clusterapi.benchmarks.clusters.ClusterBatch.Shape;
 import io.clusterapi.benchmarks.clusters.Fleet;
+import io.clusterapi.benchmarks.copies.ListedClusters;
+import io.clusterapi.benchmarks.http.ListLoad;
+import io.clusterapi.benchmarks.http.ListLoad.Form;
+import io.clusterapi.benchmarks.http.WatchLoad;
 import io.clusterapi.benchmarks.observation.Reading;
 import io.clusterapi.benchmarks.observation.StackProbe;
 import io.clusterapi.benchmarks.report.Plot;
@@ -21,7 +25,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Measures this build and another one in turns, so that the machine's speed cancels out. */
@@ -30,19 +36,25 @@ final class CompareBenchmark extends Benchmark {
   private static final Duration PATIENCE = Duration.ofMinutes(10);
   private static final int CLUSTERS = 10;
   private static final double MEGABYTE = 1 << 20;
+  private static final int LISTED = 1000;
+  private static final int LISTS = 20;
+  private static final int WATCHERS = 1000;
+  private static final int CHANGES = 30;
+
+  /** No figure may regress. The tenth allows for noise between runs. */
+  private static final double WANTED_RATIO = 1.1;
 
   @Option(
       names = "--with",
       required = true,
       paramLabel = "DIRECTORY",
-      description = "A checkout of the other build, such as an earlier release.")
+      description = "A checkout of the other build, usually the last release.")
   private Path other;
 
   @Option(
       names = "--rest",
       defaultValue = "60",
-      description =
-          "Idle seconds before memory is read, and before and while idle CPU is measured (default: ${DEFAULT-VALUE}).")
+      description = "The seconds for which idle CPU is measured (default: ${DEFAULT-VALUE}).")
   private int rest = 60;
 
   @Option(
@@ -55,8 +67,15 @@ final class CompareBenchmark extends Benchmark {
   @Option(names = "--idle", description = "Measure only the start and the idle memory.")
   private boolean idleOnly;
 
-  /** A figure of one build, and the wanted ratio of this build to the other. */
-  private record Cost(String name, String unit, double value, double wanted) {}
+  @Option(
+      names = "--api",
+      description = "Measure only the CPU for a list of 1,000 Clusters, and for 1,000 watchers.")
+  private boolean apiOnly;
+
+  @Mixin private Settling settling = new Settling();
+
+  /** A figure of one build. */
+  private record Cost(String name, String unit, double value) {}
 
   @Override
   String name() {
@@ -75,8 +94,8 @@ final class CompareBenchmark extends Benchmark {
 
   @Override
   List<Result> measure(Bench bench, StackChoice choice) throws Exception {
-    if (idleOnly && fleet > 0) {
-      throw new Failure("--idle makes no clusters, but --fleet asks for some.", "Leave one out.");
+    if (Stream.of(idleOnly, apiOnly, fleet > 0).filter(chosen -> chosen).count() > 1) {
+      throw new Failure("--idle, --api and --fleet exclude each other.", "Give only one of them.");
     }
     if (choice.state().isPresent() && (fleet == 0 || runs(1) > 1)) {
       // The other build may not be able to open the folder after this build.
@@ -103,7 +122,7 @@ final class CompareBenchmark extends Benchmark {
         double before = theirs.get(i).value();
         figures.add(cost.name() + ", the other build", cost.unit(), before);
         figures.add(cost.name() + ", this build", cost.unit(), cost.value());
-        figures.add(cost.name() + ", ratio", "", cost.value() / before, cost.wanted());
+        figures.add(cost.name() + ", ratio", "", cost.value() / before, WANTED_RATIO);
       }
     }
     return List.of(
@@ -120,12 +139,15 @@ final class CompareBenchmark extends Benchmark {
 
   /** Runs that measure different figures do not replace each other's results. */
   private String nameResult() {
-    String scope = idleOnly ? "-idle" : fleet > 0 ? "-fleet" : "";
+    String scope = idleOnly ? "-idle" : apiOnly ? "-api" : fleet > 0 ? "-fleet" : "";
     return name() + scope + "-java" + Runtime.version().feature();
   }
 
   private List<Cost> measure(Path checkout, String build, Path state, List<Plot> plots)
       throws Exception {
+    if (apiOnly) {
+      return measureApi(checkout);
+    }
     return fleet > 0
         ? measureFleet(checkout, build, state, plots)
         : measureFew(checkout, build, plots);
@@ -135,12 +157,13 @@ final class CompareBenchmark extends Benchmark {
     List<Cost> costs = new ArrayList<>();
     try (LaunchedStack launched = new LaunchedStack(checkout, 0, Optional.empty())) {
       launched.build();
-      costs.add(new Cost("start", "s", launched.start(), 0.5));
+      costs.add(new Cost("start", "s", launched.start()));
       try (BenchStack stack = launched.open();
           StackProbe probe = new StackProbe(stack)) {
-        rest();
+        costs.add(new Cost("CPU of the start", "CPU-s", probe.stackCpu()));
+        settling.await(probe, 0);
         Map<String, Double> memory = probe.usedMemory();
-        costs.add(new Cost("idle memory", "MB", sum(memory) / MEGABYTE, 0.6));
+        costs.add(new Cost("idle memory", "MB", sum(memory) / MEGABYTE));
         plots.add(Plots.bars("idle memory of " + build, "MB", Plots.each(memory, MEGABYTE)));
 
         if (idleOnly) {
@@ -149,9 +172,8 @@ final class CompareBenchmark extends Benchmark {
 
         Reading fresh = create(stack, probe, Shape.of("fresh", CLUSTERS));
         costs.add(
-            new Cost(
-                "CPU of a cluster in a fresh stack", "CPU-s", fresh.stackCpu() / CLUSTERS, 0.5));
-        costs.add(new Cost("CPU at rest", "% of a core", sum(measureRest(probe)), 0.4));
+            new Cost("CPU of a cluster in a fresh stack", "CPU-s", fresh.stackCpu() / CLUSTERS));
+        costs.add(new Cost("CPU at rest", "% of a core", sum(measureRest(probe, CLUSTERS))));
 
         Reading warm = create(stack, probe, Shape.of("warm", CLUSTERS));
         costs.addAll(costsOfACluster(warm));
@@ -162,13 +184,54 @@ final class CompareBenchmark extends Benchmark {
     return costs;
   }
 
+  /** These figures are measured after a warm-up, so they need no class-data archives. */
+  private static List<Cost> measureApi(Path checkout) throws Exception {
+    try (LaunchedStack launched = new LaunchedStack(checkout, 0, Optional.empty())) {
+      launched.start();
+      try (BenchStack stack = launched.open();
+          StackProbe probe = new StackProbe(stack)) {
+        List<Cost> costs = new ArrayList<>(List.of(measureList(stack, probe)));
+        costs.addAll(measureWatchers(stack, probe));
+        return costs;
+      }
+    }
+  }
+
+  /** The CPU of the whole stack for one list, after as many lists for its compilers. */
+  private static Cost measureList(BenchStack stack, StackProbe probe) throws Exception {
+    Shape original = Shape.of("original", 1);
+    create(stack, probe, original);
+    try (ListedClusters clusters = new ListedClusters(stack, original, LISTED)) {
+      ListLoad load = new ListLoad(stack);
+      list(load, clusters);
+      double before = probe.stackCpu();
+      list(load, clusters);
+      return new Cost(
+          "CPU of a list of 1,000 Clusters", "CPU-ms", (probe.stackCpu() - before) * 1000 / LISTS);
+    }
+  }
+
+  private static void list(ListLoad load, ListedClusters clusters) throws Exception {
+    for (int i = 0; i < LISTS; i++) {
+      load.list(clusters.namespace(), Form.STORED);
+    }
+  }
+
+  private static List<Cost> measureWatchers(BenchStack stack, StackProbe probe) throws Exception {
+    new WatchLoad(stack, 1, CHANGES).run(probe);
+    WatchLoad.Seen seen = new WatchLoad(stack, WATCHERS, CHANGES).run(probe);
+    return List.of(
+        new Cost("CPU to connect 1,000 watchers", "CPU-ms", seen.connectingCpu()),
+        new Cost("CPU of a change with 1,000 watchers", "CPU-ms", seen.changeCpu()));
+  }
+
   private static List<Cost> costsOfACluster(Reading made) {
     double idle = made.counter("capi_reconcile_idle_total") / made.counter("capi_reconcile_total");
     return List.of(
-        new Cost("CPU of a cluster", "CPU-s", made.stackCpu() / CLUSTERS, 0.5),
-        new Cost("records of a cluster", "", made.allRecords() / CLUSTERS, 0.65),
-        new Cost("transactions of a cluster", "", made.commits() / CLUSTERS, 0.55),
-        new Cost("reconciliations that changed nothing", "%", idle * 100, 0.3));
+        new Cost("CPU of a cluster", "CPU-s", made.stackCpu() / CLUSTERS),
+        new Cost("records of a cluster", "", made.allRecords() / CLUSTERS),
+        new Cost("transactions of a cluster", "", made.commits() / CLUSTERS),
+        new Cost("reconciliations that changed nothing", "%", idle * 100));
   }
 
   private static Reading create(BenchStack stack, StackProbe probe, Shape shape) {
@@ -193,15 +256,15 @@ final class CompareBenchmark extends Benchmark {
       try (BenchStack stack = launched.open();
           StackProbe probe = new StackProbe(stack)) {
         RestartBenchmark.awaitAllCaughtUp(stack, probe, System.nanoTime());
-        Map<String, Double> cpu = measureRest(probe);
+        Map<String, Double> cpu = measureRest(probe, fleet);
         plots.add(Plots.bars("CPU at rest in " + build, "% of a core", cpu));
         Map<String, Double> live = probe.memory().live();
         plots.add(Plots.bars("live objects in " + build, "MB", Plots.each(live, MEGABYTE)));
         live.keySet().retainAll(Component.services().stream().map(Component::id).toList());
         double simulator = cpu.get(Component.SIMULATOR.id());
         return List.of(
-            new Cost("CPU at rest without the simulator", "% of a core", sum(cpu) - simulator, 0.4),
-            new Cost("live objects of the services", "MB", sum(live) / MEGABYTE, 0.5));
+            new Cost("CPU at rest without the simulator", "% of a core", sum(cpu) - simulator),
+            new Cost("live objects of the services", "MB", sum(live) / MEGABYTE));
       }
     }
   }
@@ -218,17 +281,14 @@ final class CompareBenchmark extends Benchmark {
    * The percent of a core that each process takes at rest. It reads only the kernel's counters,
    * since a full reading makes the services work.
    */
-  private Map<String, Double> measureRest(StackProbe probe) throws InterruptedException {
-    rest();
+  private Map<String, Double> measureRest(StackProbe probe, int clusters)
+      throws InterruptedException {
+    settling.await(probe, clusters);
     Map<String, Double> before = probe.cpu();
-    rest();
+    Thread.sleep(rest * 1000L);
     Map<String, Double> cpu = probe.cpu();
     cpu.replaceAll((process, total) -> (total - before.get(process)) / rest * 100);
     return cpu;
-  }
-
-  private void rest() throws InterruptedException {
-    Thread.sleep(rest * 1000L);
   }
 
   /** The sum over the stack's processes. */

@@ -81,6 +81,7 @@ final class GrowthBenchmark extends Benchmark {
           "How long the idle stack is measured at the end of each run, before its Clusters are listed and some are scaled (default: ${DEFAULT-VALUE}).")
   private int rest;
 
+  @Mixin private Settling settling = new Settling();
   @Mixin private ClusterOptions each = new ClusterOptions();
 
   @Option(
@@ -140,7 +141,8 @@ final class GrowthBenchmark extends Benchmark {
         InPlace clusters = grow(bench, choice, stack, probe, steps, figures);
         if (rest > 0) {
           bench.show(
-              IdleBenchmark.once(rest).measure(bench, choice, probe, clusters.all()), choice);
+              IdleBenchmark.once(rest, settling).measure(bench, choice, probe, clusters.all()),
+              choice);
           bench.show(use(bench, choice, stack, probe, clusters.all()), choice);
         }
         if (restarts > 0) {

@@ -17,13 +17,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Measures the CPU and memory of a stack at rest. */
 @Command(name = "idle", sortOptions = false)
 final class IdleBenchmark extends Benchmark {
   private static final Duration PATIENCE = Duration.ofMinutes(30);
-  private static final Duration QUIET = Duration.ofSeconds(60);
 
   @Option(
       names = {"-N", "--clusters"},
@@ -38,11 +38,14 @@ final class IdleBenchmark extends Benchmark {
       description = "How long each run is (default: ${DEFAULT-VALUE}).")
   private int seconds = 60;
 
+  @Mixin private Settling settling = new Settling();
+
   private int runsByItself = 5;
 
   /** A single run of the given length, for use on another benchmark's stack. */
-  static IdleBenchmark once(int seconds) {
+  static IdleBenchmark once(int seconds, Settling settling) {
     IdleBenchmark idle = new IdleBenchmark();
+    idle.settling = settling;
     idle.seconds = seconds;
     idle.runsByItself = 1;
     return idle;
@@ -99,8 +102,7 @@ final class IdleBenchmark extends Benchmark {
   Result measure(Bench bench, StackChoice choice, StackProbe probe, int count)
       throws InterruptedException {
     bench.say("At rest with %d clusters.".formatted(count));
-    probe.awaitQuiet(QUIET);
-    Memory memory = probe.memory();
+    long settled = settling.await(probe, count);
     Samples figures = new Samples();
     Reading last = null;
     for (int run = 0; run < runs(runsByItself); run++) {
@@ -119,6 +121,8 @@ final class IdleBenchmark extends Benchmark {
       figures.add("database commits a minute", "", last.commits() / minutes);
       figures.add("planning turns a minute", "", last.counter("capi_reconcile_total") / minutes);
     }
+    // The full collections come last, because they make the JVMs work.
+    Memory memory = probe.memory();
     figures.add("memory", "MB", memory.usedBytes() / (1 << 20));
     memory
         .used()
@@ -142,6 +146,9 @@ final class IdleBenchmark extends Benchmark {
                 "CPU by component", "% of a core", Plots.each(last.cpu(), last.seconds() / 100)),
             Plots.bars(
                 "calls to the cloud a minute", "", Plots.each(last.calls(), last.seconds() / 60))),
-        List.of(choice.aboutLimits()));
+        List.of(
+            choice.aboutLimits(),
+            "The idle figures were measured after the stack had settled for %d s."
+                .formatted(settled)));
   }
 }

@@ -1,11 +1,11 @@
 package io.clusterapi.benchmarks;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.benchmarks.clusters.ClusterBatch;
 import io.clusterapi.benchmarks.clusters.Replicas;
-import io.clusterapi.benchmarks.copies.PausedClusters;
+import io.clusterapi.benchmarks.copies.ListedClusters;
 import io.clusterapi.benchmarks.http.ListLoad;
 import io.clusterapi.benchmarks.http.ListLoad.Form;
+import io.clusterapi.benchmarks.observation.StackProbe;
 import io.clusterapi.benchmarks.report.Measurement;
 import io.clusterapi.benchmarks.report.Result;
 import io.clusterapi.benchmarks.report.Samples;
@@ -49,7 +49,7 @@ final class ListBenchmark extends Benchmark {
 
   @Override
   String measures() {
-    return "Lists of paused Clusters through the gateway and TLS, at two sizes, and a new worker during ten large lists.";
+    return "Lists of available Clusters through the gateway and TLS, at two sizes, and a new worker during ten large lists.";
   }
 
   @Override
@@ -67,16 +67,13 @@ final class ListBenchmark extends Benchmark {
     ClusterBatch.Shape shape = new ClusterOptions().shape("aws", NAMESPACE, "running", 1);
     // The heap is that of one cluster, since a list must need no more.
     try (BenchStack stack = choice.open(bench.project(), Set.of("aws"), 1, Map.of());
+        StackProbe probe = new StackProbe(stack);
         ClusterBatch running = new ClusterBatch(stack.api(), shape)) {
       running.create(PATIENCE);
-      ObjectNode original =
-          stack
-              .api()
-              .get("cluster.x-k8s.io/v1beta2", "Cluster", NAMESPACE, shape.name(0))
-              .orElseThrow();
-      figures.add("size of a Cluster", "kB", original.toString().length() / 1e3);
-      try (PausedClusters few = new PausedClusters(stack, original, count);
-          PausedClusters many = new PausedClusters(stack, original, FACTOR * count)) {
+      probe.awaitQuiet(PATIENCE);
+      try (ListedClusters few = new ListedClusters(stack, shape, count);
+          ListedClusters many = new ListedClusters(stack, shape, FACTOR * count)) {
+        figures.add("size of a Cluster", "kB", few.measureBytes() / 1e3);
         ListLoad load = new ListLoad(stack);
         for (int run = 0; run < runs(1); run++) {
           measureWorkers(stack, Replicas.ofWorkers(NAMESPACE, shape.name(0)), load, many, figures);
@@ -102,11 +99,11 @@ final class ListBenchmark extends Benchmark {
             List.of(),
             List.of(
                 "Benchmark and stack share the machine, TLS of both sides among it.",
-                "The listed Clusters are paused copies of a running Cluster, written straight into the database.")));
+                "The listed Clusters are copies of an available Cluster as it is stored, written straight into the database.")));
   }
 
   private void measureLists(
-      ListLoad load, Form form, PausedClusters few, PausedClusters many, Samples figures)
+      ListLoad load, Form form, ListedClusters few, ListedClusters many, Samples figures)
       throws Exception {
     List<Double> small = new ArrayList<>();
     List<Double> large = new ArrayList<>();
@@ -116,17 +113,13 @@ final class ListBenchmark extends Benchmark {
       large.add(load.list(many.namespace(), form));
     }
     String list = "list " + form.words();
-    if (form == Form.STORED && count == 1000) {
-      figures.add(list + ", p50", "ms", median(small), 50);
-    } else {
-      figures.add(list + ", p50", "ms", median(small));
-    }
+    figures.add(list + ", p50", "ms", median(small));
     figures.add("tenfold " + list + ", p50", "ms", median(large));
     figures.add("tenfold against single " + list, "times", median(large) / median(small), 12);
   }
 
   private static void measureWorkers(
-      BenchStack stack, Replicas workers, ListLoad load, PausedClusters many, Samples figures)
+      BenchStack stack, Replicas workers, ListLoad load, ListedClusters many, Samples figures)
       throws Exception {
     Callable<Double> grow =
         () -> {

@@ -24,6 +24,7 @@ record ReleasePlan(List<Result> outdated, List<Step> open) {
               "restart-3000",
               "copies -N 3000 --state " + STATE,
               "growth -N 3000 --state " + STATE + " --heap 2048 --rest 60 --restarts 1"),
+          Step.of("heap", "heap -N 250,1000"),
           Step.of("costly", "costly --runs 1"),
           Step.of("scale-workers-idle", "scale --runs 1"),
           Step.of("list-1000", "list --lists 3"),

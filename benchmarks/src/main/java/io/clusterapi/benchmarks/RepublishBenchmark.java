@@ -117,7 +117,8 @@ final class RepublishBenchmark extends Benchmark {
                 "A time ends when all services have read all republished records. Cloud writes are counted until every cluster was reconciled afterwards.")));
   }
 
-  private static void createFleet(Bench bench, StackChoice choice, int size) throws Exception {
+  /** Fills the state directory with copies of one cluster, and leaves its stack stopped. */
+  static void createFleet(Bench bench, StackChoice choice, int size) throws Exception {
     try (BenchStack stack = choice.open(bench.project(), Set.of("aws"), size, Map.of());
         StackProbe probe = new StackProbe(stack);
         ClusterBatch original = new ClusterBatch(stack.api(), Copies.ORIGINAL)) {

@@ -1,6 +1,7 @@
 package io.clusterapi.benchmarks;
 
 import io.clusterapi.benchmarks.http.WatchLoad;
+import io.clusterapi.benchmarks.observation.StackProbe;
 import io.clusterapi.benchmarks.report.Measurement;
 import io.clusterapi.benchmarks.report.Result;
 import io.clusterapi.benchmarks.report.Samples;
@@ -47,13 +48,14 @@ final class WatchBenchmark extends Benchmark {
   @Override
   List<Result> measure(Bench bench, StackChoice choice) throws Exception {
     List<Result> results = new ArrayList<>();
-    try (BenchStack stack = choice.open(bench.project(), Set.of("aws"), 0, Map.of())) {
-      new WatchLoad(stack, 1, 50).run();
+    try (BenchStack stack = choice.open(bench.project(), Set.of("aws"), 0, Map.of());
+        StackProbe probe = new StackProbe(stack)) {
+      new WatchLoad(stack, 1, 50).run(probe);
       for (int count : watchers) {
         Samples figures = new Samples();
         int some = count < 100 ? changes : Math.max(5, changes / 10);
         for (int run = 0; run < runs(5); run++) {
-          WatchLoad.Seen seen = new WatchLoad(stack, count, some).run();
+          WatchLoad.Seen seen = new WatchLoad(stack, count, some).run(probe);
           double p50 = Measurement.percentile(seen.fromCommit(), 50);
           double p99 = Measurement.percentile(seen.fromCommit(), 99);
           bench.say("  %d watchers: p50 %.1f ms, p99 %.1f ms".formatted(count, p50, p99));
@@ -64,6 +66,7 @@ final class WatchBenchmark extends Benchmark {
             figures.addDistribution("commit to event", "ms", seen.fromCommit());
           }
           figures.addDistribution("write sent to event", "ms", seen.fromSending());
+          figures.add("CPU of a change", "CPU-ms", seen.changeCpu());
           figures.add("watches that ended early", "", seen.ended(), 0);
           figures.add("tries to connect that failed", "", seen.refused());
         }

@@ -1,6 +1,7 @@
 package io.clusterapi.benchmarks.http;
 
 import io.clusterapi.benchmarks.stack.BenchStack;
+import io.clusterapi.certificates.NativeCryptography;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.local.AdminTls;
 import io.clusterapi.local.Component;
@@ -21,6 +22,8 @@ final class HttpApi {
   private final URI server;
 
   HttpApi(BenchStack stack) {
+    // Otherwise a list would mostly measure how fast this client decrypts.
+    NativeCryptography.prefer();
     server = URI.create("https://127.0.0.1:" + stack.port(Component.GATEWAY));
     client =
         HttpClient.newBuilder()

@@ -1,5 +1,6 @@
 package io.clusterapi.benchmarks.http;
 
+import io.clusterapi.benchmarks.observation.StackProbe;
 import io.clusterapi.benchmarks.stack.BenchStack;
 import io.clusterapi.clusterctl.Failure;
 import java.net.http.HttpRequest;
@@ -58,13 +59,21 @@ public final class WatchLoad {
    * @param fromSending since it was sent to the API
    * @param ended watches that ended early
    * @param refused tries to connect that failed before a try succeeded
+   * @param connectingCpu the stack's CPU time until all watches had begun
+   * @param changeCpu the stack's CPU time for one change, until all watchers had it
    */
-  public record Seen(List<Double> fromCommit, List<Double> fromSending, int ended, int refused) {}
+  public record Seen(
+      List<Double> fromCommit,
+      List<Double> fromSending,
+      int ended,
+      int refused,
+      double connectingCpu,
+      double changeCpu) {}
 
   /**
    * Starts the watchers, makes the changes one by one, and waits until each reaches all watchers.
    */
-  public Seen run() throws Exception {
+  public Seen run(StackProbe probe) throws Exception {
     api.send("POST", MAPS, map(-1));
     String version =
         HttpApi.field(api.send("GET", MAPS + "?limit=1", "").body(), "resourceVersion");
@@ -75,6 +84,7 @@ public final class WatchLoad {
     CountDownLatch standing = new CountDownLatch(watchers);
     HttpRequest request =
         api.request(MAPS + "?watch=1&timeoutSeconds=600&resourceVersion=" + version).GET().build();
+    double cpuAtStart = probe.stackCpu();
     for (int watcher = 0; watcher < watchers; watcher++) {
       begin(request, standing);
     }
@@ -84,6 +94,7 @@ public final class WatchLoad {
               .formatted(standing.getCount(), watchers, refused.get()),
           "");
     }
+    double cpuWhenStanding = probe.stackCpu();
     List<Double> fromSending = new ArrayList<>();
     for (int change = 0; change < changes; change++) {
       long sent = System.nanoTime();
@@ -95,7 +106,10 @@ public final class WatchLoad {
         fromSending.add((at - sent) / 1e6);
       }
     }
-    Seen seen = new Seen(fromCommit(), fromSending, ended.get(), refused.get());
+    double changeCpu = (probe.stackCpu() - cpuWhenStanding) * 1000 / changes;
+    double connectingCpu = (cpuWhenStanding - cpuAtStart) * 1000;
+    Seen seen =
+        new Seen(fromCommit(), fromSending, ended.get(), refused.get(), connectingCpu, changeCpu);
     closing = true;
     open.forEach(each -> each.cancel(true));
     api.send("DELETE", MAPS + "/" + name, "");

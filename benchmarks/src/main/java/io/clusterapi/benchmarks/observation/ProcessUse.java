@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads the kernel's usage counters of a process and its descendants. */
@@ -71,16 +72,17 @@ final class ProcessUse {
    * The collector of services leaves gaps of up to 5 % of the heap uncompacted and fills them with
    * int arrays, which the histogram counts like others: some 5 MB that come and go from one
    * collection to the next, 150 KB for each of 30 clusters. Services hold few int arrays
-   * themselves.
+   * themselves. Java 21 and newer have their own classes for these gaps.
    */
-  private static final String FILLER = "[I";
+  private static final Pattern FILLER =
+      Pattern.compile("\\[I|(\\[L)?jdk\\.internal\\.vm\\.Filler\\w+;?");
 
   // "   1:         90532        4345536  java.util.HashMap$Node (java.base@17.0.15)"
   static Map<String, Double> classes(List<String> histogram) {
     Map<String, Double> bytes = new HashMap<>();
     for (String line : histogram) {
       String[] words = line.strip().split("\\s+");
-      if (words.length >= 4 && words[0].endsWith(":") && !words[3].equals(FILLER)) {
+      if (words.length >= 4 && words[0].endsWith(":") && !FILLER.matcher(words[3]).matches()) {
         bytes.merge(words[3], Double.parseDouble(words[2]), Double::sum);
       }
     }

@@ -112,6 +112,13 @@ public final class StackProbe implements AutoCloseable {
     return cpu;
   }
 
+  /** The CPU-seconds of the whole stack, read without a request to any of its processes. */
+  public double stackCpu() {
+    return stack.components().stream()
+        .mapToDouble(component -> ProcessUse.cpuSeconds(stack.pid(component)))
+        .sum();
+  }
+
   /**
    * Every row of a journal takes a revision of its service's clock, and nothing else does; rows
    * that were trimmed later stay counted.

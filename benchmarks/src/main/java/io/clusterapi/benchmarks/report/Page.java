@@ -27,12 +27,13 @@ import java.util.regex.Pattern;
  * median, range and wanted. {@code {{median run / figure}}} becomes the median alone, and {@code
  * {{plot run / title}}} a plot's lines. {@code {{environment}}} names every commit and machine of
  * the results, so a page of mixed runs says so. {@code {{yardstick}}} is the range of the machine's
- * speed.
+ * speed. {@code {{note run}}} is the last note of a run, or nothing. A method that changes between
+ * releases is described there, so that the description stays with its figures.
  */
 public final class Page {
   private static final String TEMPLATE = "/benchmarks-page.md";
   private static final Pattern FIGURE =
-      Pattern.compile("\\{\\{(?:(plot|median) )?([\\w-]+)(?: / (.+?))?}}(?!})");
+      Pattern.compile("\\{\\{(?:(plot|median|note) )?([\\w-]+)(?: / (.+?))?}}(?!})");
 
   private final Map<String, Result> results;
 
@@ -79,6 +80,11 @@ public final class Page {
     }
     if ("yardstick".equals(found.group(2))) {
       return describeSpeed();
+    }
+    if ("note".equals(kind)) {
+      return result.stream()
+          .flatMap(run -> run.notes().stream())
+          .reduce("", (earlier, later) -> later);
     }
     if ("plot".equals(kind)) {
       return result

@@ -16,6 +16,8 @@ class MemoryTest {
           "   2:         20110        2000000  [B (java.base@17.0.15)",
           "   3:           412        9000000  [I (java.base@17.0.15)",
           "   4:             2             96  io.clusterapi.Thing",
+          "   5:           118        4700000  [Ljdk.internal.vm.FillerElement; (java.base@25)",
+          "   6:             3             24  jdk.internal.vm.FillerObject (java.base@25)",
           "Total        111056       15345632");
 
   @Test

@@ -48,6 +48,12 @@ class PageTest {
   }
 
   @Test
+  void aMethodIsDescribedByTheResultThatUsedIt() {
+    assertThat(Page.text("{{note one}}{{note two}}", List.of(result("one", 1))))
+        .isEqualTo("A note.");
+  }
+
+  @Test
   void thePageNamesEachCommitOnce() {
     List<Result> results = List.of(result("one", 1), result("two", 1), result("three", 1, "abc"));
     assertThat(Page.text("{{environment}}", results))
