@@ -2,6 +2,8 @@ package io.clusterapi.model.manifest;
 
 import java.util.function.Supplier;
 import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.error.Mark;
+import org.yaml.snakeyaml.reader.ReaderException;
 import org.yaml.snakeyaml.reader.StreamReader;
 import org.yaml.snakeyaml.scanner.Scanner;
 import org.yaml.snakeyaml.scanner.ScannerException;
@@ -10,7 +12,8 @@ import org.yaml.snakeyaml.tokens.Token;
 
 /**
  * YAML and Kubernetes allow tabs between tokens, except as the indentation of a block. SnakeYAML
- * stops at all of them, so this scanner moves it past the allowed tabs.
+ * stops at all of them, so this scanner moves it past the allowed tabs. It also adds the position
+ * to the errors that SnakeYAML reports without one.
  */
 final class TabSkippingScanner implements Scanner {
   /** Each stop costs an exception. */
@@ -35,12 +38,12 @@ final class TabSkippingScanner implements Scanner {
 
   @Override
   public boolean checkToken(Token.ID... choices) {
-    return scan(() -> scanner.checkToken(choices));
+    return withPosition(() -> scan(() -> scanner.checkToken(choices)));
   }
 
   @Override
   public Token peekToken() {
-    return scan(scanner::peekToken);
+    return withPosition(() -> scan(scanner::peekToken));
   }
 
   @Override
@@ -81,6 +84,37 @@ final class TabSkippingScanner implements Scanner {
         }
       }
     }
+  }
+
+  private <T> T withPosition(Supplier<T> step) {
+    try {
+      return step.get();
+    } catch (NumberFormatException e) {
+      throw new ScannerException(
+          "while scanning an escape sequence in a double-quoted scalar",
+          null,
+          "expected the hexadecimal code of a character (write \\\\ for a backslash)",
+          reader.getMark());
+    } catch (ReaderException e) {
+      throw new ScannerException(
+          "while looking for control characters",
+          null,
+          "found U+%04X (remove it, or write it as an escape sequence in double quotes)"
+              .formatted(e.getCodePoint()),
+          markFirstUnprintable());
+    }
+  }
+
+  /** The reader checks characters ahead of its own position. */
+  private Mark markFirstUnprintable() {
+    int count = (int) text.codePoints().takeWhile(StreamReader::isPrintable).count();
+    StreamReader before =
+        new StreamReader(text.substring(0, text.offsetByCodePoints(0, count)) + " ");
+    // One step at a time, because the reader buffers all characters of a step.
+    for (int i = 0; i < count; i++) {
+      before.forward();
+    }
+    return before.getMark();
   }
 
   private boolean isIndentation() {
