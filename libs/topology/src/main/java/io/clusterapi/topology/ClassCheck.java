@@ -10,12 +10,16 @@ import io.clusterapi.model.core.ClusterClass;
 import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.core.ClusterClassSpec.JsonPatch;
 import io.clusterapi.model.core.ClusterClassSpec.Patch;
+import io.clusterapi.model.core.ClusterClassSpec.PatchDefinition;
+import io.clusterapi.model.core.ClusterClassSpec.PatchSelector;
+import io.clusterapi.model.core.MachineHealthCheckSpec.TemplateRef;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.Manifests;
 import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.topology.extension.Answers;
 import io.clusterapi.topology.extension.ExtensionFailure;
 import io.clusterapi.topology.limit.Budget;
+import io.clusterapi.topology.limit.LimitExceeded;
 import io.clusterapi.topology.template.GoTemplate;
 import io.clusterapi.topology.template.TemplateFailure;
 import io.clusterapi.topology.variable.VariablePath;
@@ -29,6 +33,7 @@ import java.util.TreeSet;
 public final class ClassCheck {
   private final Set<String> variables = new TreeSet<>(Set.of("builtin"));
   private final List<FieldError> errors = new ArrayList<>();
+  private final Budget constraintBudget = new Budget();
 
   private ClassCheck() {}
 
@@ -88,7 +93,66 @@ public final class ClassCheck {
     }
     for (int i = 0; spec.patches != null && i < spec.patches.size(); i++) {
       checkPatch(spec.patches.get(i), "spec.patches[" + i + "]");
+      checkConstraints(spec, spec.patches.get(i), "spec.patches[" + i + "]");
     }
+  }
+
+  /**
+   * Checks only the templates that every Cluster renders. With a mistake in another template, the
+   * class still works for some Clusters, and the others report the mistake in a condition.
+   */
+  private void checkConstraints(ClusterClassSpec spec, Patch patch, String path) {
+    for (int i = 0; patch.definitions != null && i < patch.definitions.size(); i++) {
+      PatchDefinition definition = patch.definitions.get(i);
+      if (!selectsInEveryCluster(spec, definition.selector)) {
+        continue;
+      }
+      if (patch.enabledIf != null) {
+        checkConstraints(patch.name, patch.enabledIf, path + ".enabledIf");
+        return;
+      }
+      for (int j = 0; j < definition.jsonPatches.size(); j++) {
+        JsonPatch operation = definition.jsonPatches.get(j);
+        if (operation.valueFrom != null && operation.valueFrom.template != null) {
+          checkConstraints(
+              patch.name,
+              operation.valueFrom.template,
+              path + ".definitions[" + i + "].jsonPatches[" + j + "].valueFrom.template");
+        }
+      }
+    }
+  }
+
+  private void checkConstraints(String patchName, String text, String path) {
+    if (!errors.isEmpty()) {
+      // A syntax error or an exceeded limit would be reported again.
+      return;
+    }
+    try {
+      GoTemplate.parse(text).checkConstraints(constraintBudget);
+    } catch (TemplateFailure e) {
+      errors.add(FieldError.invalid(path, "", place(patchName, e.line()) + e.getMessage()));
+    } catch (LimitExceeded e) {
+      errors.add(FieldError.invalid(path, "", "patch " + patchName + ": " + e.getMessage()));
+    }
+  }
+
+  private static boolean selectsInEveryCluster(ClusterClassSpec spec, PatchSelector selector) {
+    List<TemplateRef> templates = new ArrayList<>();
+    if (Boolean.TRUE.equals(selector.matchResources.infrastructureCluster)) {
+      templates.add(spec.infrastructure.templateRef);
+    }
+    if (Boolean.TRUE.equals(selector.matchResources.controlPlane)) {
+      templates.add(spec.controlPlane.templateRef);
+      if (spec.controlPlane.machineInfrastructure != null) {
+        templates.add(spec.controlPlane.machineInfrastructure.templateRef);
+      }
+    }
+    return templates.stream()
+        .anyMatch(
+            template ->
+                selector.kind.equals(template.kind)
+                    && selector.apiVersion.equals(template.apiVersion));
   }
 
   private void checkPatch(Patch patch, String path) {

@@ -212,7 +212,7 @@ final class Evaluator {
     try {
       return Functions.call(function.name(), arguments, line, budget);
     } catch (TemplateFailure e) {
-      throw new TemplateFailure(line, e.getMessage() + describeInputs(pipe));
+      throw new TemplateFailure(line, e.getMessage() + describeInputs(pipe), e.getCause());
     }
   }
 

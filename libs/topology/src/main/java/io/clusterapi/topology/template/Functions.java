@@ -1,6 +1,7 @@
 package io.clusterapi.topology.template;
 
 import io.clusterapi.topology.limit.Budget;
+import io.clusterapi.topology.limit.LimitExceeded;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,6 +92,10 @@ final class Functions {
 
   private Functions() {}
 
+  static Set<String> names() {
+    return Set.copyOf(ALL.keySet());
+  }
+
   /** Returns the name, or fails if no function has it. */
   static String requireKnown(String name, int line, boolean plain) {
     if (plain && !OF_GO.contains(name)) {
@@ -121,10 +126,26 @@ final class Functions {
       Budget.requireSize(size);
       budget.spend(size);
     }
-    Object result = definition.body().apply(arguments);
+    Object result = apply(definition.body(), arguments);
     budget.allocate(
         definition.deep() ? budget.measure(result) : Budget.NODE + Budget.shallowSize(result));
     return result;
+  }
+
+  /** A function depends only on its arguments, so only the user can resolve its failure. */
+  private static Object apply(Body body, Arguments arguments) {
+    try {
+      return body.apply(arguments);
+    } catch (TemplateFailure | LimitExceeded e) {
+      throw e;
+    } catch (RuntimeException e) {
+      List<String> types = arguments.values().stream().map(Values::describe).toList();
+      throw new TemplateFailure(
+          arguments.line(),
+          "%s cannot process its arguments (%s); check their values"
+              .formatted(arguments.function(), String.join(", ", types)),
+          e);
+    }
   }
 
   private static void requireArgumentCount(Definition definition, Arguments arguments) {

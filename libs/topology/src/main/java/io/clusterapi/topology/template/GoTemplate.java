@@ -51,6 +51,15 @@ public final class GoTemplate {
     return new Evaluator(Values.of(variables), defined, budget).render(nodes);
   }
 
+  /**
+   * Checks the version constraints of the template without rendering it.
+   *
+   * @throws TemplateFailure with the line, if a constraint would make every rendering fail
+   */
+  public void checkConstraints(Budget budget) {
+    new ConstraintCheck(budget).check(nodes);
+  }
+
   /** The names of the variables that the template reads. */
   public Set<String> variables() {
     return lines().keySet();

@@ -121,6 +121,11 @@ final class Parser {
       String second = "";
       if (peek().is(",")) {
         at++;
+        if (peek().kind() == Kind.CLOSE) {
+          throw new TemplateFailure(
+              keyword.line(),
+              "range expects a second variable after the comma, as in range $i, $item := .list");
+        }
         second = next().text();
       }
       if (peek().is(":=")) {

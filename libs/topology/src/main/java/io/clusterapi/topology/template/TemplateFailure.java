@@ -16,6 +16,12 @@ public final class TemplateFailure extends RuntimeException {
     this.line = line;
   }
 
+  /** For an exception that no check has foreseen. Its message may quote a secret. */
+  TemplateFailure(int line, String problem, Throwable cause) {
+    super(problem, cause);
+    this.line = line;
+  }
+
   public int line() {
     return line;
   }

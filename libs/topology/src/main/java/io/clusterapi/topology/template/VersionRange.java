@@ -5,7 +5,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.semver4j.Semver;
+import org.semver4j.SemverException;
 
 /**
  * {@code semverCompare}. A range has groups joined by {@code ||}, and at least one group must
@@ -43,12 +45,18 @@ final class VersionRange {
   static boolean matches(Arguments args) {
     spendOnParsing(args, 0);
     Semver version = version(args, 1).withClearedBuild();
-    for (String group : args.text(0).split("\\|\\|")) {
-      if (matchesGroup(args, HYPHEN.matcher(group).replaceAll(VersionRange::bounds), version)) {
-        return true;
-      }
-    }
-    return false;
+    return groups(args).anyMatch(group -> matchesGroup(args, group, version));
+  }
+
+  /** Fails if {@link #matches} would fail for every version. It stops at a group that matches. */
+  static void checkFirstGroup(Arguments args) {
+    spendOnParsing(args, 0);
+    groups(args).findFirst().ifPresent(group -> matchesGroup(args, group, Semver.ZERO));
+  }
+
+  private static Stream<String> groups(Arguments args) {
+    return Stream.of(args.text(0).split("\\|\\|"))
+        .map(group -> HYPHEN.matcher(group).replaceAll(VersionRange::bounds));
   }
 
   private static String bounds(java.util.regex.MatchResult range) {
@@ -85,11 +93,24 @@ final class VersionRange {
                 + args.text(0)
                 + '"');
       }
-      holds &= holds(condition, version);
+      holds &= holds(args, condition, version);
       considered |= condition.group(5) != null;
       end = condition.end();
     }
     return holds && considered;
+  }
+
+  private static boolean holds(Arguments args, Matcher condition, Semver version) {
+    try {
+      return holds(condition, version);
+    } catch (SemverException e) {
+      throw args.failure(
+          "expects version constraints with a valid pre-release, such as \">= 1.33.0-rc.1\", found \""
+              + args.text(0)
+              + "\"; remove leading zeros and empty parts");
+    } catch (NumberFormatException e) {
+      throw args.failure("expects numbers of at most 18 digits in a pre-release");
+    }
   }
 
   private static boolean holds(Matcher condition, Semver version) {
