@@ -24,7 +24,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
@@ -40,6 +42,11 @@ final class Archive implements Store {
   /** Writes an archive with the given writer. */
   interface Content {
     void write(ArchiveWriter writer, OutputStream out) throws IOException;
+  }
+
+  /** Creates the cipher for an archive's salt. */
+  interface KeyDerivation {
+    ArchiveCipher derive(byte[] salt) throws GeneralSecurityException;
   }
 
   private Archive(Path file, ArchiveCipher cipher, ArchiveIndex<MovePlan> index) {
@@ -71,11 +78,18 @@ final class Archive implements Store {
 
   /** Opens an archive of either sort and checks every part of it. */
   static Archive openFile(Path file, String passphrase) {
+    return openFile(file, salt -> new ArchiveCipher(passphrase, salt));
+  }
+
+  static Archive openFile(Path file, KeyDerivation derivation) {
     try (ZipFile zip = new ZipFile(file.toFile())) {
-      ArchiveCipher cipher = new ArchiveCipher(passphrase, bytes(zip, SALT));
+      ArchiveCipher cipher = derivation.derive(bytes(zip, SALT));
       ArchiveIndex<MovePlan> index =
           Mapper.json()
               .readValue(cipher.decrypt(INDEX, bytes(zip, INDEX)), new TypeReference<>() {});
+      if (!isComplete(index)) {
+        throw damaged(file);
+      }
       return new Archive(file, cipher, index).verified();
     } catch (GeneralSecurityException e) {
       throw new Failure(
@@ -84,6 +98,31 @@ final class Archive implements Store {
     } catch (IOException | IllegalArgumentException e) {
       throw damaged(file);
     }
+  }
+
+  private static boolean isComplete(ArchiveIndex<MovePlan> index) {
+    if (index == null || !hasAll(index.id(), index.plan())) {
+      return false;
+    }
+    MovePlan plan = index.plan();
+    return Stream.of(plan.namespaces(), plan.moved(), plan.copied(), plan.namespaceObjects())
+            .allMatch(list -> list != null && hasAll(list.toArray()))
+        && plan.all().stream().allMatch(Archive::isComplete);
+  }
+
+  private static boolean isComplete(MoveEntry entry) {
+    return entry != null
+        && hasAll(
+            entry.service(),
+            entry.type(),
+            entry.kind(),
+            entry.namespace(),
+            entry.cluster(),
+            entry.name());
+  }
+
+  private static boolean hasAll(Object... values) {
+    return Stream.of(values).allMatch(Objects::nonNull);
   }
 
   /** Writes an archive to the disk and reads it back. The file appears whole or not at all. */
@@ -151,7 +190,12 @@ final class Archive implements Store {
       List<MoveItem> items = new ArrayList<>();
       for (MoveEntry entry : page) {
         String part = parts.get(entry.key());
-        items.add(Mapper.json().readValue(cipher.decrypt(part, bytes(zip, part)), MoveItem.class));
+        MoveItem item =
+            Mapper.json().readValue(cipher.decrypt(part, bytes(zip, part)), MoveItem.class);
+        if (item == null || !isComplete(item.entry())) {
+          throw damaged(file);
+        }
+        items.add(item);
       }
       return items;
     } catch (IOException | GeneralSecurityException e) {
@@ -165,7 +209,13 @@ final class Archive implements Store {
       throw new IOException("the archive has no entry " + part);
     }
     try (InputStream in = zip.getInputStream(entry)) {
-      return in.readAllBytes();
+      // Encrypted data does not compress, so a larger entry is damaged and may exhaust the heap.
+      long limit = Files.size(Path.of(zip.getName()));
+      byte[] content = in.readNBytes((int) Math.min(limit, Integer.MAX_VALUE));
+      if (in.read() >= 0) {
+        throw new IOException("the entry " + part + " is larger than the archive");
+      }
+      return content;
     }
   }
 

@@ -7,6 +7,7 @@ import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import javax.crypto.Cipher;
 import javax.crypto.CipherOutputStream;
+import javax.crypto.SecretKey;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.PBEKeySpec;
@@ -20,7 +21,12 @@ public final class ArchiveCipher {
   private static final int NONCE = 12;
   private static final SecureRandom RANDOM = new SecureRandom();
 
-  private final SecretKeySpec key;
+  private final SecretKey key;
+
+  /** Uses an AES key that has already been derived. */
+  public ArchiveCipher(SecretKey key) {
+    this.key = key;
+  }
 
   public ArchiveCipher(String passphrase, byte[] salt) throws GeneralSecurityException {
     PBEKeySpec derivation = new PBEKeySpec(passphrase.toCharArray(), salt, ITERATIONS, 256);
