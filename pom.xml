@@ -123,6 +123,7 @@
     <byteman.version>4.0.25</byteman.version>
     <asm.version>9.9.1</asm.version>
     <jmh.version>1.37</jmh.version>
+    <jazzer.version>0.30.0</jazzer.version>
 
     <build-helper-plugin.version>3.6.0</build-helper-plugin.version>
     <compiler-plugin.version>3.14.0</compiler-plugin.version>
@@ -171,7 +172,7 @@
     </test.classes>
     <test.lane>daily</test.lane>
     <test.left-out>ci | long | real</test.left-out>
-    <!-- Selects the seeds that the CI lane plays. .ci/run counts the commits for it. -->
+    <!-- Selects the seeds that the CI lane plays. .ci/run reads it from .ci/turn. -->
     <test.turn>0</test.turn>
     <!-- Where the tests' broker and database run: as processes of this machine, or as containers. -->
     <test.servers>embedded</test.servers>
@@ -273,6 +274,7 @@
       <dependency><groupId>org.jboss.byteman</groupId><artifactId>byteman-submit</artifactId><version>${byteman.version}</version></dependency>
       <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><version>${asm.version}</version></dependency>
       <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-analysis</artifactId><version>${asm.version}</version></dependency>
+      <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer</artifactId><version>${jazzer.version}</version></dependency>
       <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version></dependency>
       <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><version>${jmh.version}</version></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-local</artifactId><version>${project.version}</version></dependency>

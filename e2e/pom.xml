@@ -91,5 +91,24 @@
         <surefire.method.timeout>90 m</surefire.method.timeout>
       </properties>
     </profile>
+    <profile>
+      <!-- Fuzzes one parser with the smallest heap that we ship. No other build downloads or loads Jazzer. -->
+      <id>fuzz</id>
+      <activation><property><name>fuzz.target</name></property></activation>
+      <properties><fuzz.seconds>300</fuzz.seconds></properties>
+      <dependencies>
+        <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer</artifactId><scope>test</scope></dependency>
+      </dependencies>
+      <build><plugins><plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId>
+        <executions><execution><id>fuzz</id><phase>test-compile</phase><goals><goal>exec</goal></goals><configuration>
+          <executable>${java.home}/bin/java</executable>
+          <classpathScope>test</classpathScope>
+          <arguments>
+            <argument>-Xmx192m</argument><argument>-XX:+UseSerialGC</argument><argument>-XX:-OmitStackTraceInFastThrow</argument>
+            <argument>-classpath</argument><classpath/>
+            <argument>io.clusterapi.e2e.fuzz.Fuzzer</argument><argument>${fuzz.target}</argument><argument>${fuzz.seconds}</argument>
+          </arguments>
+        </configuration></execution></executions></plugin></plugins></build>
+    </profile>
   </profiles>
 </project>
