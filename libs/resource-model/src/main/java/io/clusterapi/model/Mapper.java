@@ -56,6 +56,7 @@ public final class Mapper {
     static final ObjectMapper MAPPER =
         new ObjectMapper(
             YAMLFactory.builder()
+                .stringQuotingChecker(new YamlQuoting())
                 .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
                 .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES)
                 // Nearly every manifest contains "1.30" or "true" as a string.
@@ -128,7 +129,14 @@ public final class Mapper {
 
   public static String toYaml(JsonNode tree) {
     try {
-      return Yaml.MAPPER.writeValueAsString(tree);
+      String yaml = Yaml.MAPPER.writeValueAsString(tree);
+      // Jackson writes a text of several lines as a block, without asking whether it needs quotes.
+      return yaml.indexOf(YamlQuoting.NEXT_LINE) < 0
+          ? yaml
+          : Yaml.MAPPER
+              .writer()
+              .without(YAMLGenerator.Feature.MINIMIZE_QUOTES)
+              .writeValueAsString(tree);
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("a JSON tree could not be written as YAML", e);
     }
