@@ -1,13 +1,15 @@
 package io.clusterapi.http.apply;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.ApiFailure.Cause;
+import io.clusterapi.http.protocol.Bodies;
 import io.clusterapi.model.Kind;
-import io.clusterapi.model.Mapper;
 import io.clusterapi.model.conversion.Conversion;
 import io.clusterapi.model.conversion.ConversionRefused;
+import io.clusterapi.model.schema.FieldErrors;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -121,10 +123,10 @@ public final class FieldOwnership {
       return new FieldSet();
     }
     try {
-      ObjectNode applied = Conversion.toStorage((ObjectNode) Mapper.json().readTree(sent));
+      ObjectNode applied = Conversion.toStorage((ObjectNode) Bodies.json(sent.getBytes(UTF_8)));
       FieldSets.Difference since = FieldSets.difference(applied, live, shape);
       return FieldSets.of(applied, shape).minus(since.changed()).minus(since.removed());
-    } catch (JsonProcessingException | ClassCastException | ConversionRefused e) {
+    } catch (ApiFailure | ClassCastException | ConversionRefused e) {
       // Anybody may write annotations: what is no manifest excuses nothing.
       return new FieldSet();
     }
@@ -134,9 +136,12 @@ public final class FieldOwnership {
       ManagedFields managed, ManagedFields.Manager manager, FieldSet changed) {
     List<Cause> causes = new ArrayList<>();
     StringBuilder message = new StringBuilder();
+    int count = 0;
     for (Map.Entry<ManagedFields.Manager, ManagedFields.Owned> other :
         managed.others(manager).entrySet()) {
-      List<String> paths = other.getValue().fields().intersect(changed).paths();
+      FieldSet conflicts = other.getValue().fields().intersect(changed);
+      count += conflicts.count();
+      List<String> paths = conflicts.firstPaths(FieldErrors.MOST - causes.size());
       if (paths.isEmpty()) {
         continue;
       }
@@ -159,12 +164,14 @@ public final class FieldOwnership {
         paths.forEach(path -> message.append("\n- ").append(path));
       }
     }
+    if (count > causes.size()) {
+      message.append("\nand ").append(count - causes.size()).append(" more");
+    }
     if (!causes.isEmpty()) {
       throw ApiFailure.conflict(
           kind,
           "",
-          "Apply failed with %d conflict%s: %s"
-              .formatted(causes.size(), causes.size() == 1 ? "" : "s", message),
+          "Apply failed with %d conflict%s: %s".formatted(count, count == 1 ? "" : "s", message),
           causes);
     }
   }

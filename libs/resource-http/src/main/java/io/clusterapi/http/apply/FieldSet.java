@@ -3,7 +3,9 @@ package io.clusterapi.http.apply;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.manifest.Excerpt;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,8 +18,13 @@ import java.util.regex.Pattern;
 public final class FieldSet {
   private static final Pattern STEP = Pattern.compile("f:|k:\\{|v:");
 
+  private static final Map<String, FieldSet> LEAF = Collections.emptyMap();
+  private static final int LONGEST_STEP = 400;
+
   private boolean member;
-  private final TreeMap<String, FieldSet> children = new TreeMap<>();
+
+  /** Most positions are leaves, which share one empty map. */
+  private Map<String, FieldSet> children = LEAF;
 
   /** Reads {@code fieldsV1}; steps of a form that is not known lead nowhere and are left out. */
   public static FieldSet fromJson(JsonNode fields) {
@@ -33,7 +40,7 @@ public final class FieldSet {
                 if (child.children.isEmpty()) {
                   child.member = true;
                 }
-                set.children.put(entry.getKey(), child);
+                set.branches().put(entry.getKey(), child);
               }
             });
     return set;
@@ -68,7 +75,14 @@ public final class FieldSet {
 
   /** The subtree at a step, made when missing. */
   FieldSet at(String step) {
-    return children.computeIfAbsent(step, any -> new FieldSet());
+    return branches().computeIfAbsent(step, any -> new FieldSet());
+  }
+
+  private Map<String, FieldSet> branches() {
+    if (children.isEmpty()) {
+      children = new TreeMap<>();
+    }
+    return children;
   }
 
   /** Drops branches that hold no member. */
@@ -77,14 +91,23 @@ public final class FieldSet {
     return this;
   }
 
+  void removeIfEmpty(String step) {
+    if (children.get(step).isEmpty()) {
+      remove(step);
+    }
+  }
+
   void remove(String step) {
     children.remove(step);
+    if (children.isEmpty()) {
+      children = LEAF;
+    }
   }
 
   public FieldSet copy() {
     FieldSet copy = new FieldSet();
     copy.member = member;
-    children.forEach((step, child) -> copy.children.put(step, child.copy()));
+    children.forEach((step, child) -> copy.branches().put(step, child.copy()));
     return copy;
   }
 
@@ -94,7 +117,7 @@ public final class FieldSet {
     return result;
   }
 
-  private void addAll(FieldSet other) {
+  void addAll(FieldSet other) {
     member |= other.member;
     other.children.forEach((step, child) -> at(step).addAll(child));
   }
@@ -108,7 +131,7 @@ public final class FieldSet {
           FieldSet theirs = other.children.get(step);
           FieldSet rest = theirs == null ? child.copy() : child.minus(theirs);
           if (!rest.isEmpty()) {
-            result.children.put(step, rest);
+            result.branches().put(step, rest);
           }
         });
     return result;
@@ -123,7 +146,7 @@ public final class FieldSet {
           FieldSet theirs = other.children.get(step);
           FieldSet both = theirs == null ? new FieldSet() : child.intersect(theirs);
           if (!both.isEmpty()) {
-            result.children.put(step, both);
+            result.branches().put(step, both);
           }
         });
     return result;
@@ -131,16 +154,30 @@ public final class FieldSet {
 
   /** The members as people write them: {@code .spec.replicas}, {@code .items[name="a"].value}. */
   public List<String> paths() {
+    return firstPaths(Integer.MAX_VALUE);
+  }
+
+  List<String> firstPaths(int most) {
     List<String> paths = new ArrayList<>();
-    collect("", paths);
+    collect("", paths, most);
     return paths;
   }
 
-  private void collect(String prefix, List<String> into) {
+  /** The number of members. */
+  int count() {
+    return (member ? 1 : 0) + children.values().stream().mapToInt(FieldSet::count).sum();
+  }
+
+  private void collect(String prefix, List<String> into, int most) {
+    if (into.size() >= most) {
+      return;
+    }
     if (member) {
       into.add(prefix);
     }
-    children.forEach((step, child) -> child.collect(prefix + readable(step), into));
+    children.forEach(
+        (step, child) ->
+            child.collect(prefix + readable(Excerpt.of(step, LONGEST_STEP)), into, most));
   }
 
   private static String readable(String step) {

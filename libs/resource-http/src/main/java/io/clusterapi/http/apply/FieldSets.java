@@ -46,9 +46,8 @@ public final class FieldSets {
     return new Difference(ownable(changed), ownable(removed));
   }
 
-  /** Keeps what a write of this subresource (empty for the object itself) can touch. */
-  static FieldSet within(FieldSet set, String subresource, boolean hasStatus) {
-    FieldSet result = set.copy();
+  /** Reduces a set to what a write of this subresource (empty for the object itself) can touch. */
+  static FieldSet within(FieldSet result, String subresource, boolean hasStatus) {
     if (subresource.equals("status")) {
       result.children().keySet().removeIf(step -> !step.equals("f:status"));
     } else if (hasStatus) {
@@ -92,6 +91,8 @@ public final class FieldSets {
         changed.at(step).mark();
       }
       compare(left, right, childShape, changed.at(step), removed.at(step));
+      changed.removeIfEmpty(step);
+      removed.removeIfEmpty(step);
     }
   }
 

@@ -119,7 +119,7 @@ public final class ManagedFields {
   FieldSet ownedByOthers(Manager manager) {
     FieldSet union = new FieldSet();
     for (Owned owned : others(manager).values()) {
-      union = union.union(owned.fields());
+      union.addAll(owned.fields());
     }
     return union;
   }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.http.protocol.ApiFailure;
+import io.clusterapi.model.manifest.Limits;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -18,6 +19,11 @@ public final class StrategicMergePatch {
   private static final String DELETE_FROM_SET = "$deleteFromPrimitiveList/";
   private static final String ORDER = "$setElementOrder/";
 
+  /** A patch that names an item many times goes through the item's lists each time. */
+  private static final int MOST_VISITS = 5 * Limits.OBJECT.maxNodes();
+
+  private long visits;
+
   private StrategicMergePatch() {}
 
   /** Applies a patch to a copy. */
@@ -25,22 +31,27 @@ public final class StrategicMergePatch {
     if (!patch.isObject()) {
       throw ApiFailure.badRequest("a strategic merge patch must be an object");
     }
-    return object(
-        document instanceof ObjectNode object ? object : JsonNodeFactory.instance.objectNode(),
-        (ObjectNode) patch,
-        shape);
+    return new StrategicMergePatch()
+        .object(
+            document instanceof ObjectNode object
+                ? object.deepCopy()
+                : JsonNodeFactory.instance.objectNode(),
+            patch.deepCopy(),
+            shape);
   }
 
-  private static ObjectNode object(ObjectNode document, ObjectNode patch, TypeShape shape) {
+  /** Changes the document, and makes parts of the patch parts of it. */
+  private ObjectNode object(ObjectNode document, ObjectNode patch, TypeShape shape) {
     String directive = patch.path("$patch").asText();
     boolean replace = directive.equals("replace");
-    ObjectNode result = replace ? JsonNodeFactory.instance.objectNode() : document.deepCopy();
+    ObjectNode result = replace ? JsonNodeFactory.instance.objectNode() : document;
     if (directive.equals("delete")) {
       return JsonNodeFactory.instance.objectNode();
     }
     if (patch.path("$retainKeys").isArray()) {
       Set<String> retained = new LinkedHashSet<>();
       patch.path("$retainKeys").forEach(key -> retained.add(key.asText()));
+      visit(result.size());
       result.retain(retained);
     }
     for (Map.Entry<String, JsonNode> field : patch.properties()) {
@@ -72,7 +83,7 @@ public final class StrategicMergePatch {
     return result;
   }
 
-  private static JsonNode list(JsonNode known, JsonNode patch, TypeShape shape) {
+  private JsonNode list(JsonNode known, JsonNode patch, TypeShape shape) {
     boolean replace = false;
     for (JsonNode item : patch) {
       replace |= item.path("$patch").asText().equals("replace");
@@ -89,7 +100,7 @@ public final class StrategicMergePatch {
     }
     Map<String, JsonNode> items = new LinkedHashMap<>();
     if (known != null && known.isArray()) {
-      known.forEach(item -> items.put(Steps.step(item, shape), item));
+      known.forEach(item -> items.put(visited(Steps.step(item, shape)), item));
     }
     for (JsonNode item : patch) {
       String step = Steps.step(item, shape);
@@ -106,19 +117,34 @@ public final class StrategicMergePatch {
     return result;
   }
 
-  private static void removeFromSet(ObjectNode object, String field, JsonNode values) {
+  private void removeFromSet(ObjectNode object, String field, JsonNode values) {
     if (!(object.get(field) instanceof ArrayNode known)) {
       return;
     }
-    Set<JsonNode> gone = new LinkedHashSet<>();
-    values.forEach(gone::add);
+    Set<String> gone = new LinkedHashSet<>();
+    values.forEach(value -> gone.add(value.toString()));
     ArrayNode rest = JsonNodeFactory.instance.arrayNode();
     known.forEach(
         item -> {
-          if (!gone.contains(item)) {
+          if (!gone.contains(visited(item.toString()))) {
             rest.add(item);
           }
         });
     object.set(field, rest);
+  }
+
+  /** Counts a list item by its key, and returns the key. */
+  private String visited(String key) {
+    visit(1 + key.length() / 100);
+    return key;
+  }
+
+  private void visit(int values) {
+    visits += values;
+    if (visits > MOST_VISITS) {
+      throw ApiFailure.growsTooLarge(
+          "the strategic merge patch merges more than %d values: name each list item once"
+              .formatted(MOST_VISITS));
+    }
   }
 }

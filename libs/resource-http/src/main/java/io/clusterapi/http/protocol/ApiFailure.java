@@ -7,6 +7,8 @@ import io.clusterapi.failure.ProductFault;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.UnservedKinds;
 import io.clusterapi.model.admission.AdmissionRefused;
+import io.clusterapi.model.manifest.Excerpt;
+import io.clusterapi.model.schema.FieldError;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
@@ -19,6 +21,9 @@ public final class ApiFailure extends RuntimeException {
   private static final long serialVersionUID = 1L;
   private static final Logger LOG = Logger.getLogger(ApiFailure.class);
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+
+  /** A message may quote the request. */
+  private static final int LONGEST_MESSAGE = 64_000;
 
   private final int code;
   private final String reason;
@@ -33,7 +38,7 @@ public final class ApiFailure extends RuntimeException {
   public record Cause(String reason, String message, String field) {}
 
   private ApiFailure(int code, String reason, String message, ObjectNode details) {
-    super(message, null, false, false);
+    super(Excerpt.of(message, LONGEST_MESSAGE), null, false, false);
     this.code = code;
     this.reason = reason;
     this.details = details;
@@ -182,6 +187,16 @@ public final class ApiFailure extends RuntimeException {
             .formatted(limit));
   }
 
+  /** The body is small enough, but what it grows into is not. */
+  public static ApiFailure growsTooLarge(String message) {
+    return of(413, "RequestEntityTooLarge", message);
+  }
+
+  /** Nothing was stored, and the same request may succeed shortly. */
+  public static ApiFailure tooManyRequests(String message) {
+    return of(429, "TooManyRequests", message + "; try again shortly").retryAfter(2);
+  }
+
   public static ApiFailure unsupportedMediaType(String found, String wanted) {
     return of(
         415,
@@ -229,6 +244,7 @@ public final class ApiFailure extends RuntimeException {
     addCauses(
         details,
         refused.errors().stream()
+            .filter(error -> error.type() != FieldError.Type.OMITTED)
             .map(error -> new Cause(error.type().reason(), error.message(), error.path()))
             .toList());
     return new ApiFailure(
@@ -319,7 +335,8 @@ public final class ApiFailure extends RuntimeException {
     ArrayNode array = details.putArray("causes");
     for (Cause cause : causes) {
       ObjectNode node = array.addObject();
-      node.put("reason", cause.reason()).put("message", cause.message());
+      node.put("reason", cause.reason())
+          .put("message", Excerpt.of(cause.message(), LONGEST_MESSAGE));
       if (!cause.field().isEmpty()) {
         node.put("field", cause.field());
       }

@@ -1,13 +1,17 @@
 package io.clusterapi.http.protocol;
 
 import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.manifest.CountingParser;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.ManifestInvalid;
 import io.clusterapi.model.manifest.ManifestObject;
+import io.clusterapi.model.manifest.ManifestTooLarge;
 import io.clusterapi.model.manifest.Manifests;
 import java.io.IOException;
 import java.util.List;
@@ -20,6 +24,9 @@ import java.util.function.BiFunction;
  */
 public final class Bodies {
   public static final String OBJECT_TYPES = "application/json, application/yaml";
+
+  /** Patches and managed fields are nested deeper than the fields that they describe. */
+  public static final int MAX_DEPTH = 128;
 
   private Bodies() {}
 
@@ -38,7 +45,7 @@ public final class Bodies {
    * One object, as JSON or YAML. Typed clients leave out apiVersion and kind: see {@link
    * #matchType}.
    *
-   * @throws ApiFailure 400 or 415
+   * @throws ApiFailure 400, 413 or 415
    */
   public static ObjectNode object(byte[] body, String contentType) {
     String type = mediaType(contentType);
@@ -72,7 +79,9 @@ public final class Bodies {
     }
     List<ManifestObject> objects;
     try {
-      objects = reader.apply(body, Limits.DEFAULT);
+      objects = reader.apply(body, Limits.OBJECT);
+    } catch (ManifestTooLarge e) {
+      throw ApiFailure.growsTooLarge(e.getMessage());
     } catch (ManifestInvalid e) {
       throw ApiFailure.badRequest("the body is not an object: " + e.getMessage());
     }
@@ -85,12 +94,29 @@ public final class Bodies {
 
   /** Any JSON value: patches are arrays or objects without a kind. */
   public static JsonNode json(byte[] body) {
-    try {
-      JsonNode node = Mapper.json().readTree(body);
+    return json(body, Limits.OBJECT.maxNodes());
+  }
+
+  /** A parser that fails with {@link StreamConstraintsException} beyond a number of values. */
+  public static JsonParser parser(byte[] body, int maxValues) throws IOException {
+    Limits limits = new Limits(Integer.MAX_VALUE, MAX_DEPTH, maxValues, 0);
+    return new CountingParser(Mapper.json().createParser(body), limits);
+  }
+
+  /** The arguments of a call that carries several objects. */
+  public static JsonNode jsonOfObjects(byte[] body) {
+    return json(body, Limits.DEFAULT.maxNodes());
+  }
+
+  private static JsonNode json(byte[] body, int maxValues) {
+    try (JsonParser parser = parser(body, maxValues)) {
+      JsonNode node = Mapper.json().readTree(parser);
       if (node == null || node.isMissingNode()) {
         throw ApiFailure.badRequest("the request has no body");
       }
       return node;
+    } catch (StreamConstraintsException e) {
+      throw ApiFailure.growsTooLarge("the body exceeds a limit: " + e.getOriginalMessage());
     } catch (JsonProcessingException e) {
       JsonLocation at = e.getLocation();
       throw ApiFailure.badRequest(

@@ -4,10 +4,13 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
+import io.clusterapi.model.manifest.Limits;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -218,6 +221,9 @@ final class KubernetesProtobuf {
                       3,
                       ignored())));
 
+  private final Deque<String> keys = new ArrayDeque<>();
+  private int values;
+
   private KubernetesProtobuf() {}
 
   /**
@@ -231,22 +237,23 @@ final class KubernetesProtobuf {
           "the body is not in the Kubernetes protobuf format: it does not begin with k8s");
     }
     try {
-      return envelope(CodedInputStream.newInstance(body, 4, body.length - 4));
+      return new KubernetesProtobuf()
+          .envelope(CodedInputStream.newInstance(body, 4, body.length - 4));
     } catch (IOException e) {
       throw ApiFailure.badRequest("the protobuf body is damaged");
     }
   }
 
   /** runtime.Unknown: 1 typeMeta (1 apiVersion, 2 kind), 2 raw. */
-  private static ObjectNode envelope(CodedInputStream in) throws IOException {
+  private ObjectNode envelope(CodedInputStream in) throws IOException {
     Message typeMeta = new Message(Map.of(1, text("apiVersion"), 2, text("kind")));
     ObjectNode type = JsonNodeFactory.instance.objectNode();
     byte[] raw = new byte[0];
     for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
       switch (WireFormat.getTagFieldNumber(tag)) {
-        case 1 -> read(CodedInputStream.newInstance(in.readByteArray()), typeMeta, type);
-        case 2 -> raw = in.readByteArray();
-        default -> in.skipField(tag);
+        case 1 -> read(CodedInputStream.newInstance(readBytes(in, tag)), typeMeta, type);
+        case 2 -> raw = readBytes(in, tag);
+        default -> skip(in, tag);
       }
     }
     String kind = type.path("kind").asText();
@@ -260,14 +267,23 @@ final class KubernetesProtobuf {
     return type;
   }
 
-  private static void read(CodedInputStream in, Message message, ObjectNode into)
-      throws IOException {
+  private void read(CodedInputStream in, Message message, ObjectNode into) throws IOException {
     for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
       int number = WireFormat.getTagFieldNumber(tag);
       Field field = message.fields().get(number);
       if (field == null) {
         throw ApiFailure.unsupportedMediaType(
             TYPE + " with field number " + number, Bodies.OBJECT_TYPES);
+      }
+      keys.addLast(field.name());
+      if (++values > Limits.OBJECT.maxNodes()) {
+        throw ApiFailure.growsTooLarge(
+            "the body exceeds a limit: " + Limits.OBJECT.describeValues(keys));
+      }
+      if (field.form() != Form.IGNORED) {
+        boolean varint = field.form() == Form.NUMBER || field.form() == Form.BOOL;
+        requireType(
+            tag, varint ? WireFormat.WIRETYPE_VARINT : WireFormat.WIRETYPE_LENGTH_DELIMITED);
       }
       switch (field.form()) {
         case TEXT -> {
@@ -292,8 +308,9 @@ final class KubernetesProtobuf {
         case TEXT_LIST -> into.withArray("/" + field.name()).add(in.readString());
         case TEXT_MAP, BYTES_MAP ->
             entry(in.readByteArray(), field.form(), into.withObject("/" + field.name()));
-        case IGNORED -> in.skipField(tag);
+        case IGNORED -> skip(in, tag);
       }
+      keys.removeLast();
     }
   }
 
@@ -303,9 +320,9 @@ final class KubernetesProtobuf {
     byte[] value = new byte[0];
     for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
       switch (WireFormat.getTagFieldNumber(tag)) {
-        case 1 -> key = in.readString();
-        case 2 -> value = in.readByteArray();
-        default -> in.skipField(tag);
+        case 1 -> key = new String(readBytes(in, tag), StandardCharsets.UTF_8);
+        case 2 -> value = readBytes(in, tag);
+        default -> skip(in, tag);
       }
     }
     into.put(
@@ -313,6 +330,23 @@ final class KubernetesProtobuf {
         form == Form.TEXT_MAP
             ? new String(value, StandardCharsets.UTF_8)
             : Base64.getEncoder().encodeToString(value));
+  }
+
+  private static byte[] readBytes(CodedInputStream in, int tag) throws IOException {
+    requireType(tag, WireFormat.WIRETYPE_LENGTH_DELIMITED);
+    return in.readByteArray();
+  }
+
+  private static void requireType(int tag, int wireType) throws IOException {
+    if (WireFormat.getTagWireType(tag) != wireType) {
+      throw new IOException("a field has the wrong wire type");
+    }
+  }
+
+  private static void skip(CodedInputStream in, int tag) throws IOException {
+    if (!in.skipField(tag)) {
+      throw new IOException("a group ends that has not begun");
+    }
   }
 
   private static Field text(String name) {

@@ -2,6 +2,8 @@ package io.clusterapi.http.serving;
 
 import io.clusterapi.http.deletion.DeletionGuard;
 import io.clusterapi.http.deletion.RetainedTemplates;
+import io.clusterapi.http.load.Load;
+import io.clusterapi.http.load.ObjectLimits;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.ApiPath;
 import io.clusterapi.http.protocol.FieldSelector;
@@ -10,11 +12,13 @@ import io.clusterapi.http.protocol.ListOptions;
 import io.clusterapi.http.protocol.Representation;
 import io.clusterapi.http.protocol.ReviewStage;
 import io.clusterapi.http.protocol.WriteIds;
+import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.loop.persistence.StoredResource;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.schema.FieldValidation;
 import io.clusterapi.model.usage.Usage;
 import io.clusterapi.model.usage.UsageMarks;
+import io.smallrye.mutiny.Uni;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +30,7 @@ import java.util.Set;
  * @param query decoded query parameters, the first of each name
  * @param user on whose behalf, as the gateway said
  * @param agent User-Agent header, empty if none
+ * @param load counts the trees of this run of the request
  */
 public record Call(
     Kind kind,
@@ -34,10 +39,38 @@ public record Call(
     Representation representation,
     String contentType,
     String user,
-    String agent) {
+    String agent,
+    Load load) {
 
   private static final Set<String> SERVICE_USERS =
       Set.of("system:capi:topology", "system:capi:service", "system:capi:host");
+
+  public Call(
+      Kind kind,
+      ApiPath path,
+      Map<String, String> query,
+      Representation representation,
+      String contentType,
+      String user,
+      String agent) {
+    this(kind, path, query, representation, contentType, user, agent, Load.UNCOUNTED);
+  }
+
+  Call with(Load counted) {
+    return new Call(kind, path, query, representation, contentType, user, agent, counted);
+  }
+
+  ObjectLimits limits() {
+    return new ObjectLimits(kind, isOfService(), load);
+  }
+
+  /** Reads the object of the path and counts it. A large request continues on a worker thread. */
+  Uni<Optional<StoredResource>> findIn(ResourceStore store) {
+    return store
+        .find(kind, namespace(), name())
+        .invoke(found -> found.ifPresent(stored -> load.count(stored.object())))
+        .emitOn(load::execute);
+  }
 
   /** Whether another service calls for its own work. */
   boolean isOfService() {

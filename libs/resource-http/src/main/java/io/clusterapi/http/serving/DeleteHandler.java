@@ -110,8 +110,7 @@ final class DeleteHandler {
   private Uni<ObjectNode> attempt(Call call, Options options, int attempts) {
     Kind kind = call.kind();
     Uni<ObjectNode> once =
-        store
-            .find(kind, call.namespace(), call.name())
+        call.findIn(store)
             .chain(
                 found -> {
                   StoredResource live =

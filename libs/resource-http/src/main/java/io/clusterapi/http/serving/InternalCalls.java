@@ -3,13 +3,14 @@ package io.clusterapi.http.serving;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.http.InternalCall;
 import io.clusterapi.http.InternalToken;
+import io.clusterapi.http.load.RequestMemory;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.Bodies;
 import io.clusterapi.http.protocol.Representation;
-import io.clusterapi.http.protocol.RequestBody;
 import io.clusterapi.http.protocol.ResponseWriter;
 import io.clusterapi.model.Mapper;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
@@ -39,8 +40,8 @@ final class InternalCalls {
           ApiFailure.unknownService("capi.internal.token-file"));
       return;
     }
-    RequestBody.read(request, maxBody)
-        .compose(body -> answer(request.path(), body))
+    RequestMemory.of(Vertx.currentContext().owner())
+        .withBody(request, request.path(), maxBody, body -> answer(request.path(), body))
         .onSuccess(
             answer ->
                 ResponseWriter.writeText(
@@ -57,6 +58,7 @@ final class InternalCalls {
             .filter(offered -> path.equals(InternalCall.PATH + offered.name()))
             .findFirst()
             .orElseThrow(ApiFailure::noSuchResource);
-    return Future.fromCompletionStage(call.answer(Bodies.json(body)).subscribeAsCompletionStage());
+    return Future.fromCompletionStage(
+        call.answer(Bodies.jsonOfObjects(body)).subscribeAsCompletionStage());
   }
 }

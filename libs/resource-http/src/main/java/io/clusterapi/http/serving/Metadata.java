@@ -10,8 +10,9 @@ import io.clusterapi.http.protocol.Bodies;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.PlannerAnnotations;
 import java.security.SecureRandom;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Rules about apiVersion, kind and metadata that hold for every kind and every write. */
 final class Metadata {
@@ -172,7 +173,7 @@ final class Metadata {
     if (!live.path("metadata").has("deletionTimestamp")) {
       return;
     }
-    List<String> known = new ArrayList<>();
+    Set<String> known = new HashSet<>();
     live.path("metadata").path("finalizers").forEach(value -> known.add(value.asText()));
     for (JsonNode finalizer : next.path("metadata").path("finalizers")) {
       if (!known.contains(finalizer.asText())) {

@@ -1,11 +1,16 @@
 package io.clusterapi.http.serving;
 
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import io.clusterapi.http.InternalToken;
+import io.clusterapi.http.load.LargeRequests;
+import io.clusterapi.http.load.RequestMemory;
 import io.clusterapi.http.protocol.ApiFailure;
+import io.clusterapi.http.protocol.Bodies;
 import io.clusterapi.http.protocol.Representation;
-import io.clusterapi.http.protocol.RequestBody;
 import io.clusterapi.http.protocol.ResponseWriter;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.move.BackupParticipant;
 import io.clusterapi.model.move.CloudAccount;
 import io.clusterapi.model.move.ClusterName;
@@ -33,12 +38,14 @@ public final class MoveApi {
   private final MoveParticipant moves;
   private final InternalToken token;
   private final long maxBody;
+  private final LargeRequests large;
 
   MoveApi(Vertx vertx, MoveParticipant moves, InternalToken token, long maxBody) {
     this.vertx = vertx;
     this.moves = moves;
     this.token = token;
     this.maxBody = limit(maxBody);
+    this.large = new LargeRequests(vertx);
   }
 
   /** Most bytes of a step. A stored object is larger than the request that made it. */
@@ -55,14 +62,22 @@ public final class MoveApi {
       return;
     }
     String step = request.path().substring(request.path().lastIndexOf('/') + 1);
-    RequestBody.read(request, maxBody)
-        .compose(
+    RequestMemory.of(vertx)
+        .withBody(
+            request,
+            PATH,
+            maxBody,
             body ->
-                vertx.executeBlocking(
-                    () ->
-                        Mapper.json()
-                            .writeValueAsBytes(Map.of("result", take(step, arguments(body)))),
-                    false))
+                large.run(
+                    PATH,
+                    body.length,
+                    load ->
+                        vertx.executeBlocking(
+                            () ->
+                                Mapper.json()
+                                    .writeValueAsBytes(
+                                        Map.of("result", take(step, arguments(body)))),
+                            false)))
         .onSuccess(
             answer ->
                 request
@@ -158,8 +173,11 @@ public final class MoveApi {
   }
 
   private static Arguments arguments(byte[] body) {
-    try {
-      return required(Mapper.json().readValue(body, Arguments.class), "a body");
+    try (JsonParser parser = Bodies.parser(body, Limits.DEFAULT.maxNodes())) {
+      return required(Mapper.json().readValue(parser, Arguments.class), "a body");
+    } catch (StreamConstraintsException e) {
+      throw ApiFailure.growsTooLarge(
+          "this step of a move exceeds a limit: " + e.getOriginalMessage());
     } catch (IOException e) {
       // The parser's message may quote a secret.
       throw ApiFailure.badRequest(

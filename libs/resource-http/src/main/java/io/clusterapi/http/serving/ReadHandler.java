@@ -40,8 +40,7 @@ final class ReadHandler {
   record Found(List<StoredResource> items, long revision) {}
 
   Uni<Answer> get(Call call) {
-    return store
-        .find(call.kind(), call.namespace(), call.name())
+    return call.findIn(store)
         .map(found -> found.filter(call::sees).orElseThrow(() -> describeAbsence(call)))
         .map(RetainedTemplates::withoutMarks)
         .map(object -> Answer.ok(representing.one(call, object)));

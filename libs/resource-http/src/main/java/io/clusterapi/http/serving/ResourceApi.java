@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.http.InternalToken;
 import io.clusterapi.http.OpenWatches;
 import io.clusterapi.http.deletion.DeletionGuard;
+import io.clusterapi.http.load.LargeRequests;
+import io.clusterapi.http.load.RequestMemory;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.ApiPath;
 import io.clusterapi.http.protocol.Discovery;
@@ -13,7 +15,6 @@ import io.clusterapi.http.protocol.Events;
 import io.clusterapi.http.protocol.ListOptions;
 import io.clusterapi.http.protocol.OpenApi;
 import io.clusterapi.http.protocol.Representation;
-import io.clusterapi.http.protocol.RequestBody;
 import io.clusterapi.http.protocol.ResponseWriter;
 import io.clusterapi.http.protocol.WatchConnection;
 import io.clusterapi.loop.persistence.ResourceStore;
@@ -23,6 +24,8 @@ import io.clusterapi.model.Kind;
 import io.clusterapi.model.Mapper;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -52,6 +55,8 @@ public final class ResourceApi {
   private final ResourceStore store;
   private final InternalToken token;
   private final long maxBody;
+  private final RequestMemory memory;
+  private final LargeRequests large;
   private final Map<String, Kind> kinds = new LinkedHashMap<>();
   private final Representing representing;
   private final EventLines lines = new EventLines();
@@ -122,6 +127,8 @@ public final class ResourceApi {
     this.hasQuota = rules.hasQuota();
     this.token = token;
     this.maxBody = maxBody;
+    this.memory = RequestMemory.of(vertx);
+    this.large = new LargeRequests(vertx);
     kinds.forEach(kind -> this.kinds.put(kind.group() + "/" + kind.plural(), kind));
     this.representing = new Representing(rules, clock);
     this.reading = new ReadHandler(vertx, store, representing, new Readers(clock));
@@ -225,42 +232,47 @@ public final class ResourceApi {
                       request.response(), call.representation(), explain(request, failure)));
       return;
     }
-    if (method.equals("GET")) {
-      run(request, call, context, new byte[0]);
-      return;
-    }
-    RequestBody.read(request, maxBody)
-        .onSuccess(body -> run(request, call, context, body))
-        .onFailure(
-            failure ->
-                ResponseWriter.failure(
-                    request.response(), call.representation(), explain(request, failure)));
+    Future<Void> answered =
+        method.equals("GET")
+            ? run(request, call, context, new byte[0])
+            : memory.withBody(
+                request, call.user(), maxBody, body -> run(request, call, context, body));
+    answered.onFailure(
+        failure ->
+            ResponseWriter.failure(
+                request.response(), call.representation(), explain(request, failure)));
   }
 
-  private void run(HttpServerRequest request, Call call, Context context, byte[] body) {
+  private Future<Void> run(HttpServerRequest request, Call call, Context context, byte[] body) {
+    return large.run(
+        call.user(),
+        body.length,
+        load ->
+            runVerb(request, call.with(load), context, body)
+                .compose(
+                    answer ->
+                        memory.send(
+                            request.response(),
+                            call.user(),
+                            call.representation(),
+                            answer.code(),
+                            answer.body(),
+                            answer.warnings())));
+  }
+
+  private Future<Answer> runVerb(
+      HttpServerRequest request, Call call, Context context, byte[] body) {
     String method = request.method().name();
     Uni<Answer> work = Uni.createFrom().deferred(() -> verb(method, call, body));
     // The writes of other services are effects of a change, and begin no trace.
     boolean change = !method.equals("GET") && !call.dryRun() && !call.isOfService();
+    Promise<Answer> done = Promise.promise();
     (change ? Traces.get().request(method, call.kind().plural(), request::getHeader, work) : work)
         .subscribe()
         .with(
-            answer -> context.runOnContext(v -> write(request, call, answer)),
-            failure ->
-                context.runOnContext(
-                    v ->
-                        ResponseWriter.failure(
-                            request.response(), call.representation(), explain(request, failure))));
-  }
-
-  private void write(HttpServerRequest request, Call call, Answer answer) {
-    ResponseWriter.write(
-        vertx,
-        request.response(),
-        call.representation(),
-        answer.code(),
-        answer.body(),
-        answer.warnings());
+            answer -> context.runOnContext(v -> done.complete(answer)),
+            failure -> context.runOnContext(v -> done.fail(failure)));
+    return done.future();
   }
 
   private Uni<Answer> verb(String method, Call call, byte[] body) {

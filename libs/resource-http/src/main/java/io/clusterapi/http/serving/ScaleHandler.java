@@ -24,8 +24,7 @@ final class ScaleHandler {
   }
 
   Uni<Answer> get(Call call) {
-    return store
-        .find(call.kind(), call.namespace(), call.name())
+    return call.findIn(store)
         .map(
             found ->
                 Answer.ok(
@@ -38,11 +37,13 @@ final class ScaleHandler {
 
   Uni<Answer> replace(Call call, byte[] body) {
     ObjectNode sent = Metadata.readReplacement(call, body);
+    call.load().count(sent);
     return change(call, shown -> sent, Metadata.text(sent, "resourceVersion").isEmpty() ? 20 : 1);
   }
 
   Uni<Answer> patch(Call call, byte[] body) {
     JsonNode patch = Bodies.json(body);
+    call.load().count(patch);
     String type = Bodies.mediaType(call.contentType());
     return change(
         call,

@@ -77,7 +77,7 @@ public final class WriteHandler {
     if (copy) {
       Orders.hold(call.kind().kind(), sent);
     }
-    ObjectNode object = rules.toStorage(call.kind(), sent);
+    ObjectNode object = toStorage(call, sent);
     Metadata.dropEmpty(object);
     if (!call.isReviewed()) {
       ownership(call).record(null, object, call.manager(), "", clock.instant());
@@ -91,7 +91,7 @@ public final class WriteHandler {
     Metadata.requireVersion(call.kind(), sent);
     String version = Metadata.text(sent, "resourceVersion");
     String uid = Metadata.text(sent, "uid");
-    ObjectNode wanted = rules.toStorage(call.kind(), sent);
+    ObjectNode wanted = toStorage(call, sent);
     return change(
         call,
         live -> {
@@ -120,6 +120,7 @@ public final class WriteHandler {
         return apply(call, Bodies.single(body));
       case JSON_PATCH, MERGE_PATCH, STRATEGIC_PATCH:
         JsonNode patch = Bodies.json(body);
+        call.load().count(patch);
         return change(
             call,
             live -> patched(call, live, type, patch),
@@ -145,7 +146,7 @@ public final class WriteHandler {
     String version = Metadata.text(sent, "resourceVersion");
     String uid = Metadata.text(sent, "uid");
     // Merging into nothing drops nulls: null in a manifest says the same as leaving the field out.
-    ObjectNode applied = (ObjectNode) Patches.merge(null, rules.toStorage(call.kind(), sent));
+    ObjectNode applied = (ObjectNode) Patches.merge(null, toStorage(call, sent));
     Metadata.clearServerSet(applied);
     Metadata.dropEmpty(applied);
     String subresource = call.path().subresource();
@@ -157,8 +158,7 @@ public final class WriteHandler {
         call,
         PATCH_ATTEMPTS,
         () ->
-            store
-                .find(call.kind(), call.namespace(), call.name())
+            call.findIn(store)
                 .chain(
                     found -> {
                       if (found.filter(call::sees).isEmpty()) {
@@ -200,8 +200,7 @@ public final class WriteHandler {
         call,
         attempts,
         () ->
-            store
-                .find(call.kind(), call.namespace(), call.name())
+            call.findIn(store)
                 .map(
                     found ->
                         found
@@ -246,12 +245,18 @@ public final class WriteHandler {
     Metadata.matchPath(call, object);
     Metadata.checkPreconditions(
         kind, live, Metadata.text(object, "resourceVersion"), Metadata.text(object, "uid"));
-    ObjectNode next = onlyOwnPart(call, live, rules.toStorage(kind, object));
+    ObjectNode next = onlyOwnPart(call, live, toStorage(call, object));
     if (PendingDeletions.isAppliedByPatch(live, next)) {
       PendingDeletions.unmark(next);
     }
     ownership(call).record(live, next, call.manager(), call.path().subresource(), clock.instant());
     return next;
+  }
+
+  private ObjectNode toStorage(Call call, ObjectNode sent) {
+    call.load().count(sent);
+    call.limits().checkText(sent);
+    return rules.toStorage(call.kind(), sent);
   }
 
   /** A write of the object leaves status alone, a write of status everything else. */
@@ -296,6 +301,7 @@ public final class WriteHandler {
     if (NamespaceObjects.isNamespace(kind)) {
       NamespaceObjects.complete(object);
     }
+    call.limits().checkSize(object, Optional.empty());
     if (call.isPreview()) {
       return Uni.createFrom().item(answer(call, 201, object, List.of()));
     }
@@ -324,6 +330,7 @@ public final class WriteHandler {
     if (next.equals(found.object())) {
       return Uni.createFrom().item(answer(call, 200, found.object(), List.of()));
     }
+    call.limits().checkSize(next, Optional.of(found.object()));
     if (call.isPreview()) {
       return Uni.createFrom().item(answer(call, 200, next, List.of()));
     }
@@ -342,7 +349,10 @@ public final class WriteHandler {
 
   private Uni<Admitted> completeAndAdmit(
       Call call, ObjectNode object, Optional<ObjectNode> existing) {
-    return completed(call, object, existing).map(complete -> admit(call, complete, existing));
+    return completed(call, object, existing)
+        .invoke(complete -> call.limits().checkSize(complete, existing))
+        .map(complete -> admit(call, complete, existing))
+        .invoke(admitted -> call.limits().checkSize(admitted.object(), existing));
   }
 
   private Uni<Answer> admitAndReplace(
@@ -388,6 +398,7 @@ public final class WriteHandler {
       Call call, int code, StoredResource stored, List<String> known) {
     return rules
         .awaitEffect(stored)
+        .emitOn(call.load()::execute)
         .map(more -> Stream.concat(known.stream(), more.stream()).toList())
         .map(warnings -> answer(call, code, stored.object(), warnings));
   }
@@ -403,6 +414,7 @@ public final class WriteHandler {
   private Uni<ObjectNode> completed(Call call, ObjectNode object, Optional<ObjectNode> existing) {
     return rules
         .completed(call.kind(), object, existing)
+        .emitOn(call.load()::execute)
         .onFailure(AdmissionRefused.class)
         .transform(failure -> ((AdmissionRefused) failure).in(call.path().version(), object));
   }

@@ -3,12 +3,19 @@ package io.clusterapi.model.admission;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.conversion.Conversion;
+import io.clusterapi.model.manifest.Excerpt;
+import io.clusterapi.model.manifest.TreeSize;
 import io.clusterapi.model.schema.FieldError;
+import io.clusterapi.model.schema.FieldErrors;
 import java.util.List;
 
 /** The refusal of an object. Its message quotes no value; its {@linkplain #answer answer} does. */
 public final class AdmissionRefused extends RuntimeException {
   private static final long serialVersionUID = 1L;
+  private static final int LONGEST_NAME = 300;
+
+  /** Finding one path of another version converts the whole object several times. */
+  private static final int CONVERTED_VALUES = 50_000;
 
   /** Reasons of a Kubernetes Status, with their HTTP status codes. */
   public enum Reason {
@@ -43,7 +50,18 @@ public final class AdmissionRefused extends RuntimeException {
   private final transient List<FieldError> errors;
 
   public AdmissionRefused(Kind kind, String name, Reason reason, List<FieldError> errors) {
-    this(kind, kind.storageVersion(), name, reason, errors);
+    this(
+        kind,
+        kind.storageVersion(),
+        Excerpt.of(name, LONGEST_NAME),
+        reason,
+        first(errors, FieldErrors.MOST));
+  }
+
+  private static List<FieldError> first(List<FieldError> errors, int most) {
+    FieldErrors first = new FieldErrors(most);
+    first.addAll(errors);
+    return first;
   }
 
   private AdmissionRefused(
@@ -72,12 +90,13 @@ public final class AdmissionRefused extends RuntimeException {
       return this;
     }
     String apiVersion = kind.apiVersion(sentVersion);
+    int affordable = (int) Math.max(1, CONVERTED_VALUES / TreeSize.of(object).values());
     return new AdmissionRefused(
         kind,
         sentVersion,
         name,
         reason,
-        errors.stream()
+        first(errors, affordable).stream()
             .map(error -> error.at(Conversion.path(object, apiVersion, error.path())))
             .distinct()
             .toList());

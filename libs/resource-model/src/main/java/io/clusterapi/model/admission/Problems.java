@@ -4,13 +4,25 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.schema.FieldError;
+import io.clusterapi.model.schema.FieldErrors;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Collects all problems of an object, so that the user gets them at once. */
+/**
+ * Collects the first problems of an object and counts the others, so that the user gets them at
+ * once.
+ */
 public final class Problems {
-  private final List<FieldError> errors = new ArrayList<>();
+  /** Warnings are sent as headers, of which clients and the gateway accept 8 KiB. */
+  private static final int WARNING_BYTES = 6_000;
+
+  private static final int LONGEST_WARNING = 512;
+  private static final int HEADER_BYTES = 20;
+
+  private final FieldErrors errors = new FieldErrors();
   private final List<String> warnings = new ArrayList<>();
+  private long warningBytes;
+  private int omittedWarnings;
 
   public void add(FieldError error) {
     errors.add(error);
@@ -37,19 +49,38 @@ public final class Problems {
   }
 
   public void warn(String warning) {
-    warnings.add(warning);
+    long escapes =
+        warning.chars().limit(LONGEST_WARNING).filter(c -> c == '"' || c == '\\').count();
+    warningBytes += HEADER_BYTES + Math.min(warning.length(), LONGEST_WARNING) + escapes;
+    if (warningBytes <= WARNING_BYTES) {
+      warnings.add(warning);
+    } else {
+      omittedWarnings++;
+    }
   }
 
+  /** Also true if errors were omitted, since any of them may concern a type. */
   public boolean hasWrongTypes() {
-    return errors.stream().anyMatch(error -> error.type() == FieldError.Type.TYPE_INVALID);
+    return errors.stream()
+        .map(FieldError::type)
+        .anyMatch(type -> type == FieldError.Type.TYPE_INVALID || type == FieldError.Type.OMITTED);
   }
 
   public void hideValues() {
-    errors.replaceAll(FieldError::withoutValue);
+    errors.hideValues();
   }
 
   public List<String> warnings() {
-    return List.copyOf(warnings);
+    List<String> all = new ArrayList<>(warnings);
+    if (omittedWarnings > 0) {
+      all.add("and at least %d more; correct the others to see them".formatted(omittedWarnings));
+    }
+    return List.copyOf(all);
+  }
+
+  /** The number of errors, with the omitted ones. */
+  public long count() {
+    return errors.count();
   }
 
   public List<FieldError> errors() {

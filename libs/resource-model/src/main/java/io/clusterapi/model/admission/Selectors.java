@@ -20,13 +20,13 @@ public final class Selectors {
    * @return whether the selector can be used for matching
    */
   public static boolean check(JsonNode selector, String path, Problems problems) {
-    int before = problems.errors().size();
+    long before = problems.count();
     MetadataRules.labels(selector.path("matchLabels"), path + ".matchLabels", problems);
     JsonNode expressions = selector.path("matchExpressions");
     for (int i = 0; i < expressions.size(); i++) {
       expression(expressions.get(i), path + ".matchExpressions[" + i + "]", problems);
     }
-    return problems.errors().size() == before;
+    return problems.count() == before;
   }
 
   private static void expression(JsonNode expression, String path, Problems problems) {

@@ -8,8 +8,10 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -130,12 +132,12 @@ final class OlderPath {
       }
     } else if ((a == null || a.isObject()) && (b == null || b.isObject())) {
       // Old names come first: a renamed field is one that disappears and one that appears.
-      List<String> names = new ArrayList<>();
+      Set<String> names = new LinkedHashSet<>();
       if (a != null) {
         a.fieldNames().forEachRemaining(names::add);
       }
       if (b != null) {
-        b.fieldNames().forEachRemaining(name -> addNew(names, name));
+        b.fieldNames().forEachRemaining(names::add);
       }
       for (String name : names) {
         differences(
@@ -146,12 +148,6 @@ final class OlderPath {
       }
     } else {
       into.add(path);
-    }
-  }
-
-  private static void addNew(List<String> names, String name) {
-    if (!names.contains(name)) {
-      names.add(name);
     }
   }
 

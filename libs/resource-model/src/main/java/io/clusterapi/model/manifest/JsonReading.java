@@ -19,6 +19,8 @@ import java.util.List;
  * tabs.
  */
 final class JsonReading {
+  private static final ObjectMapper TREES = new ObjectMapper();
+
   private JsonReading() {}
 
   static List<Document> read(String text, Limits limits, Strictness strictness) {
@@ -27,17 +29,13 @@ final class JsonReading {
             .configure(
                 StreamReadFeature.STRICT_DUPLICATE_DETECTION, strictness == Strictness.STRICT)
             .streamReadConstraints(
-                StreamReadConstraints.builder()
-                    .maxNestingDepth(limits.maxDepth())
-                    .maxStringLength(limits.maxBytes())
-                    .maxTokenCount(3L * limits.maxNodes())
-                    .build())
+                StreamReadConstraints.builder().maxStringLength(limits.maxBytes()).build())
             .build();
     List<Document> documents = new ArrayList<>();
-    try (JsonParser parser = new ObjectMapper(factory).getFactory().createParser(text)) {
+    try (JsonParser parser = new CountingParser(factory.createParser(text), limits)) {
       for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
         JsonLocation start = parser.currentTokenLocation();
-        JsonNode root = parser.readValueAsTree();
+        JsonNode root = TREES.readTree(parser);
         documents.add(new Document(documents.size(), start.getLineNr(), start.getColumnNr(), root));
       }
       return documents;
@@ -48,7 +46,9 @@ final class JsonReading {
           column(e),
           "the document exceeds a limit: " + e.getOriginalMessage());
     } catch (JsonProcessingException notJson) {
-      return asYaml(text, limits, strictness, documents.size() + 1, notJson);
+      int document = documents.size() + 1;
+      documents.clear();
+      return asYaml(text, limits, strictness, document, notJson);
     } catch (IOException e) {
       throw new IllegalStateException("reading from memory failed", e);
     }

@@ -4,71 +4,78 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.IdentityHashMap;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.composer.Composer;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
-import org.yaml.snakeyaml.nodes.MappingNode;
-import org.yaml.snakeyaml.nodes.Node;
-import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.events.AliasEvent;
+import org.yaml.snakeyaml.events.CollectionStartEvent;
+import org.yaml.snakeyaml.events.Event;
+import org.yaml.snakeyaml.events.NodeEvent;
+import org.yaml.snakeyaml.events.ScalarEvent;
+import org.yaml.snakeyaml.nodes.NodeId;
 import org.yaml.snakeyaml.nodes.ScalarNode;
-import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.parser.Parser;
 import org.yaml.snakeyaml.parser.ParserImpl;
 import org.yaml.snakeyaml.resolver.Resolver;
 
 /**
- * Converts YAML documents to JSON trees. It walks the parser's node graph and never creates Java
- * objects, so no tag can make it construct a class, and every error has a position.
+ * Converts YAML documents to JSON trees. It builds them from the parser's events and counts as it
+ * goes, since the parser's own node graph takes a hundred times the memory of a text. It never
+ * creates Java objects, so no tag can make it construct a class, and every error has a position.
  */
 final class YamlReading {
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+  private static final Resolver RESOLVER = new Resolver();
 
   private final Limits limits;
   private final Strictness strictness;
-  private final Set<Node> expanded = Collections.newSetFromMap(new IdentityHashMap<>());
-  private final Set<Node> open = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Parser parser;
+  private final Map<String, Anchor> anchors = new HashMap<>();
+  private final Deque<String> keys = new ArrayDeque<>();
   private int documentIndex;
-  private int nodes;
-  private int aliasNodes;
+  private long nodes;
+  private long aliasNodes;
+  private long aliasCharacters;
 
-  private YamlReading(Limits limits, Strictness strictness) {
+  /** A scalar, or a collection whose value is null until it ends. */
+  private static final class Anchor {
+    private ScalarNode scalar;
+    private JsonNode collection;
+  }
+
+  private YamlReading(String text, Limits limits, Strictness strictness) {
     this.limits = limits;
     this.strictness = strictness;
+    LoaderOptions options = new LoaderOptions();
+    options.setCodePointLimit(limits.maxBytes());
+    options.setProcessComments(false);
+    this.parser = new ParserImpl(new TabSkippingScanner(text, options));
   }
 
   static List<Document> read(String text, Limits limits, Strictness strictness) {
-    return new YamlReading(limits, strictness).documents(text);
+    return new YamlReading(text, limits, strictness).documents(text);
   }
 
   private List<Document> documents(String text) {
-    LoaderOptions options = new LoaderOptions();
-    options.setCodePointLimit(limits.maxBytes());
-    options.setNestingDepthLimit(limits.maxDepth());
-    options.setMaxAliasesForCollections(
-        Integer.MAX_VALUE); // counted below with their expanded size
-    options.setProcessComments(false);
     List<Document> documents = new ArrayList<>();
     try {
-      Composer composer =
-          new Composer(
-              new ParserImpl(new TabSkippingScanner(text, options)), new Resolver(), options);
-      while (composer.checkNode()) {
-        Node root = composer.getNode();
-        expanded.clear();
-        open.clear();
-        JsonNode tree = tree(root, 1, false);
+      parser.getEvent();
+      while (parser.getEvent().is(Event.ID.DocumentStart)) {
+        Event root = parser.getEvent();
+        JsonNode tree = tree(root, 1);
+        parser.getEvent();
+        anchors.clear();
         if (!tree.isNull()) {
-          Mark start = root.getStartMark();
-          documents.add(
-              new Document(documentIndex, start.getLine() + 1, start.getColumn() + 1, tree));
+          documents.add(new Document(documentIndex, line(root), column(root), tree));
         }
         documentIndex++;
       }
@@ -80,54 +87,57 @@ final class YamlReading {
     }
   }
 
-  private JsonNode tree(Node node, int depth, boolean insideAlias) {
-    boolean repeated = insideAlias || !expanded.add(node);
-    count(node, depth, repeated);
-    if (node instanceof ScalarNode scalar) {
-      return YamlScalars.value(scalar, strictness, problem -> unreadable(scalar, problem));
+  private JsonNode tree(Event event, int depth) {
+    if (event instanceof AliasEvent alias) {
+      Anchor anchor = find(alias);
+      JsonNode value = anchor.scalar == null ? anchor.collection : value(anchor.scalar, alias);
+      TreeSize size = TreeSize.of(value);
+      countRepeated(alias, size);
+      count(alias, size.values(), depth + size.depth() - 1);
+      return value.deepCopy();
     }
-    if (!open.add(node)) {
-      throw invalid(node, "an anchor contains an alias to itself: write the value out");
+    count(event, 1, depth);
+    if (event instanceof ScalarEvent scalar) {
+      return value(scalar(scalar), scalar);
     }
-    try {
-      if (node instanceof SequenceNode sequence) {
-        ArrayNode array = JSON.arrayNode(sequence.getValue().size());
-        for (Node element : sequence.getValue()) {
-          array.add(tree(element, depth + 1, repeated));
-        }
-        return array;
-      }
-      return object((MappingNode) node, depth, repeated);
-    } finally {
-      open.remove(node);
+    CollectionStartEvent start = (CollectionStartEvent) event;
+    if (start.getTag() != null) {
+      tag(start.getTag(), start);
     }
+    Anchor anchor = register(start);
+    anchor.collection = start.is(Event.ID.SequenceStart) ? array(depth) : object(depth);
+    return anchor.collection;
   }
 
-  private ObjectNode object(MappingNode mapping, int depth, boolean repeated) {
+  private ArrayNode array(int depth) {
+    ArrayNode array = JSON.arrayNode();
+    for (Event next = parser.getEvent(); !next.is(Event.ID.SequenceEnd); next = parser.getEvent()) {
+      array.add(tree(next, depth + 1));
+    }
+    return array;
+  }
+
+  private ObjectNode object(int depth) {
     ObjectNode object = JSON.objectNode();
-    ObjectNode merged = JSON.objectNode();
-    for (NodeTuple tuple : mapping.getValue()) {
-      if (Tag.MERGE.equals(tuple.getKeyNode().getTag())) {
-        merge(tuple.getValueNode(), merged, depth);
+    List<JsonNode> merged = new ArrayList<>();
+    for (Event next = parser.getEvent(); !next.is(Event.ID.MappingEnd); next = parser.getEvent()) {
+      ScalarNode name = keyScalar(next);
+      if (Tag.MERGE.equals(name.getTag())) {
+        merged.addAll(mergeSources(parser.getEvent(), depth));
         continue;
       }
-      String key = key(tuple.getKeyNode());
+      String key = key(name, next);
       if (object.has(key) && strictness == Strictness.STRICT) {
         throw invalid(
-            tuple.getKeyNode(),
+            next,
             "the key \"" + key + "\" appears twice in the same object: keep one of the two",
             "a key appears twice in the same object: keep one of the two");
       }
-      object.set(key, tree(tuple.getValueNode(), depth + 1, repeated));
+      keys.addLast(key);
+      object.set(key, tree(parser.getEvent(), depth + 1));
+      keys.removeLast();
     }
-    merged
-        .properties()
-        .forEach(
-            entry -> {
-              if (!object.has(entry.getKey())) {
-                object.set(entry.getKey(), entry.getValue());
-              }
-            });
+    merged.forEach(source -> source.forEachEntry(object::putIfAbsent));
     return object;
   }
 
@@ -135,66 +145,127 @@ final class YamlReading {
    * {@code <<: *base} or {@code <<: [*a, *b]}: explicit keys win, then the earlier of the merged
    * objects.
    */
-  private void merge(Node value, ObjectNode into, int depth) {
-    List<Node> sources =
-        value instanceof SequenceNode sequence ? sequence.getValue() : List.of(value);
-    for (Node source : sources) {
-      if (!(source instanceof MappingNode)) {
-        throw invalid(source, "the merge key << takes an object or a list of objects");
-      }
-      tree(source, depth + 1, true)
-          .properties()
-          .forEach(
-              entry -> {
-                if (!into.has(entry.getKey())) {
-                  into.set(entry.getKey(), entry.getValue());
-                }
-              });
+  private List<JsonNode> mergeSources(Event event, int depth) {
+    JsonNode value = tree(event, depth + 1);
+    List<JsonNode> sources = value.isArray() ? value.valueStream().toList() : List.of(value);
+    if (!sources.stream().allMatch(JsonNode::isObject)) {
+      throw invalid(event, "the merge key << takes an object or a list of objects");
     }
+    return sources;
   }
 
-  private String key(Node node) {
-    if (!(node instanceof ScalarNode scalar)) {
+  private ScalarNode keyScalar(Event event) {
+    if (event instanceof ScalarEvent scalar) {
+      return scalar(scalar);
+    }
+    ScalarNode repeated = event instanceof AliasEvent alias ? find(alias).scalar : null;
+    if (repeated == null) {
       throw invalid(
-          node,
+          event,
           "a key must be text, not a list or an object: check for a template variable that was not"
               + " substituted");
     }
-    JsonNode value = YamlScalars.value(scalar, strictness, problem -> unreadable(scalar, problem));
+    countRepeated(event, new TreeSize(0, repeated.getValue().length(), 0));
+    return repeated;
+  }
+
+  private String key(ScalarNode scalar, Event event) {
+    JsonNode value = value(scalar, event);
     if (value.isNull()) {
       throw invalid(
-          node, "a key is empty: write it, or quote it if it is meant to be the text \"null\"");
+          event, "a key is empty: write it, or quote it if it is meant to be the text \"null\"");
     }
     return value.asText();
   }
 
-  private void count(Node node, int depth, boolean repeated) {
+  private ScalarNode scalar(ScalarEvent event) {
+    Tag tag =
+        event.getTag() == null || event.getTag().equals("!")
+            ? RESOLVER.resolve(
+                NodeId.scalar, event.getValue(), event.getImplicit().canOmitTagInPlainScalar())
+            : tag(event.getTag(), event);
+    ScalarNode scalar = new ScalarNode(tag, event.getValue(), null, null, event.getScalarStyle());
+    register(event).scalar = scalar;
+    return scalar;
+  }
+
+  private Tag tag(String written, Event event) {
+    if (written.equals(written.trim())) {
+      Tag tag = new Tag(written);
+      if (!tag.isCustomGlobal()) {
+        return tag;
+      }
+    }
+    throw invalid(
+        event,
+        "this is not valid YAML: this tag is not supported: remove it",
+        "this is not valid YAML: remove it");
+  }
+
+  private JsonNode value(ScalarNode scalar, Event event) {
+    return YamlScalars.value(
+        scalar,
+        strictness,
+        problem -> invalid(event, problem, "this value cannot be read: quote it if it is text"));
+  }
+
+  private Anchor register(NodeEvent event) {
+    Anchor anchor = new Anchor();
+    if (event.getAnchor() != null) {
+      anchors.put(event.getAnchor(), anchor);
+    }
+    return anchor;
+  }
+
+  private Anchor find(AliasEvent alias) {
+    Anchor anchor = anchors.get(alias.getAnchor());
+    if (anchor == null) {
+      String hint = "check the indentation and the quotes around values with ':' or '{'";
+      throw invalid(
+          alias,
+          "this is not valid YAML: found undefined alias " + alias.getAnchor() + ": " + hint,
+          "this is not valid YAML: " + hint);
+    }
+    if (anchor.scalar == null && anchor.collection == null) {
+      throw invalid(alias, "an anchor contains an alias to itself: write the value out");
+    }
+    return anchor;
+  }
+
+  private void count(Event event, long values, int depth) {
     if (depth > limits.maxDepth()) {
-      throw limit(
-          line(node), column(node), "it is nested deeper than " + limits.maxDepth() + " levels");
+      throw limit(line(event), column(event), limits.describeDepth());
     }
-    if (++nodes > limits.maxNodes()) {
-      throw limit(
-          line(node), column(node), "it contains more than " + limits.maxNodes() + " values");
+    nodes += values;
+    if (nodes > limits.maxNodes()) {
+      throw limit(line(event), column(event), limits.describeValues(keys));
     }
-    if (repeated && ++aliasNodes > limits.maxAliasNodes()) {
+  }
+
+  private void countRepeated(Event alias, TreeSize size) {
+    aliasNodes += size.values();
+    aliasCharacters += size.characters();
+    if (aliasNodes > limits.maxAliasNodes()) {
       throw limit(
-          line(node),
-          column(node),
+          line(alias),
+          column(alias),
           "its aliases expand to more than " + limits.maxAliasNodes() + " values: write them out");
     }
+    if (aliasCharacters > limits.maxCharacters()) {
+      throw limit(
+          line(alias),
+          column(alias),
+          "its aliases expand to more than " + limits.maxCharacters() + " characters: use fewer");
+    }
   }
 
-  private ManifestInvalid invalid(Node node, String problem) {
-    return invalid(node, problem, problem);
+  private ManifestInvalid invalid(Event event, String problem) {
+    return invalid(event, problem, problem);
   }
 
-  private ManifestInvalid invalid(Node node, String problem, String publicProblem) {
-    return new ManifestInvalid(documentIndex + 1, line(node), column(node), problem, publicProblem);
-  }
-
-  private ManifestInvalid unreadable(ScalarNode scalar, String problem) {
-    return invalid(scalar, problem, "this value cannot be read: quote it if it is text");
+  private ManifestInvalid invalid(Event event, String problem, String publicProblem) {
+    return new ManifestInvalid(
+        documentIndex + 1, line(event), column(event), problem, publicProblem);
   }
 
   private ManifestTooLarge limit(int line, int column, String problem) {
@@ -207,11 +278,6 @@ final class YamlReading {
     int line = mark == null ? 0 : mark.getLine() + 1;
     int column = mark == null ? 0 : mark.getColumn() + 1;
     String problem = e.getProblem() == null ? "it cannot be parsed" : e.getProblem();
-    // The parser has no codes for its problems, only words. An alias' name is the user's text.
-    if (!problem.contains("undefined alias")
-        && (problem.contains("depth") || problem.contains("limit"))) {
-      return limit(line, column, problem);
-    }
     Optional<NoBreakSpace> space = NoBreakSpace.findNear(text, line);
     if (space.isPresent()) {
       return new ManifestInvalid(
@@ -227,9 +293,6 @@ final class YamlReading {
       hint = "remove the lines with ```, which are Markdown code fences";
     } else if (problem.contains("TAB")) {
       hint = "indent with spaces, YAML does not allow tabs";
-    } else if (problem.startsWith("Global tag")) {
-      problem = "this tag is not supported";
-      hint = "remove it";
     }
     return new ManifestInvalid(
         documentIndex + 1,
@@ -239,11 +302,11 @@ final class YamlReading {
         "this is not valid YAML: " + context + hint);
   }
 
-  private static int line(Node node) {
-    return node.getStartMark().getLine() + 1;
+  private static int line(Event event) {
+    return event.getStartMark().getLine() + 1;
   }
 
-  private static int column(Node node) {
-    return node.getStartMark().getColumn() + 1;
+  private static int column(Event event) {
+    return event.getStartMark().getColumn() + 1;
   }
 }

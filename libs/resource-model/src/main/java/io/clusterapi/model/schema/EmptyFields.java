@@ -3,9 +3,7 @@ package io.clusterapi.model.schema;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.schema.EmptyField.Verdict;
-import java.util.ArrayList;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
@@ -113,7 +111,7 @@ final class EmptyFields {
     if (fewest != null && fewest > 0) {
       return Verdict.TOO_SMALL;
     }
-    List<FieldError> errors = new ArrayList<>();
+    FieldErrors errors = new FieldErrors(0);
     JsonNode pruned = value instanceof ObjectNode object ? object.objectNode() : value;
     new Validation(errors).check(pruned, schema, Path.ROOT);
     if (!errors.isEmpty()) {

@@ -2,6 +2,7 @@ package io.clusterapi.model.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.clusterapi.model.manifest.Excerpt;
 import io.clusterapi.model.redaction.FieldRedaction;
 import io.clusterapi.model.redaction.QuotedValues;
 import io.clusterapi.model.redaction.TextRedaction;
@@ -33,7 +34,9 @@ public record FieldError(Type type, String path, String value, String detail, St
     TOO_LONG("FieldValueTooLong"),
     TOO_MANY("FieldValueTooMany"),
     NOT_FOUND("FieldValueNotFound"),
-    UNKNOWN("FieldValueUnknown");
+    UNKNOWN("FieldValueUnknown"),
+    /** Stands for the errors that a list leaves out. The value is their number. */
+    OMITTED("FieldValueTooMany");
 
     private final String reason;
 
@@ -47,11 +50,16 @@ public record FieldError(Type type, String path, String value, String detail, St
   }
 
   private static final int SHOWN_CHARACTERS = 120;
+  private static final int LONGEST_PATH = 1_000;
+  private static final int LONGEST_DETAIL = 4_000;
   private static final String SUPPORTED_VALUES = "supported values: ";
 
   public FieldError {
     Objects.requireNonNull(type);
-    Objects.requireNonNull(path);
+    path = Excerpt.of(path, LONGEST_PATH);
+    boolean same = publicDetail.equals(detail);
+    detail = Excerpt.of(detail, LONGEST_DETAIL);
+    publicDetail = same ? detail : Excerpt.of(publicDetail, LONGEST_DETAIL);
   }
 
   public FieldError(Type type, String path, String value, String detail) {
@@ -134,9 +142,17 @@ public record FieldError(Type type, String path, String value, String detail, St
     return new FieldError(Type.UNKNOWN, path, "", detail);
   }
 
+  static FieldError omitted(long count) {
+    return new FieldError(Type.OMITTED, "", Long.toString(count), "");
+  }
+
+  long omittedCount() {
+    return Long.parseLong(value);
+  }
+
   /** The same error without the invalid value. */
   public FieldError withoutValue() {
-    return new FieldError(type, path, "", detail, publicDetail);
+    return type == Type.OMITTED ? this : new FieldError(type, path, "", detail, publicDetail);
   }
 
   /** The same error with another rule for everybody but the writer. */
@@ -146,7 +162,9 @@ public record FieldError(Type type, String path, String value, String detail, St
 
   /** The same error under another path, for clients of another version. */
   public FieldError at(String otherPath) {
-    return new FieldError(type, otherPath, value, detail, publicDetail);
+    return type == Type.OMITTED
+        ? this
+        : new FieldError(type, otherPath, value, detail, publicDetail);
   }
 
   /** The {@linkplain #answer answer} without its path: the {@code message} of a Status' cause. */
@@ -176,10 +194,12 @@ public record FieldError(Type type, String path, String value, String detail, St
           case TOO_LONG -> "Too long";
           case TOO_MANY -> "Too many";
           case NOT_FOUND -> "Not found";
+          case OMITTED ->
+              "and at least " + value + (value.equals("1") ? " more error" : " more errors");
           case UNKNOWN -> "unknown field \"" + path + '"';
         };
     StringBuilder message = new StringBuilder(head);
-    if (!found.isEmpty()) {
+    if (!found.isEmpty() && type != Type.OMITTED) {
       message.append(": ").append(found);
     }
     if (!rule.isEmpty()) {
@@ -195,10 +215,12 @@ public record FieldError(Type type, String path, String value, String detail, St
   private static String shown(String path, JsonNode value) {
     return value == null || value.isMissingNode() || FieldRedaction.isConfidential(path)
         ? ""
-        : cut(value.toString());
+        : Excerpt.of(shorten(value).toString(), SHOWN_CHARACTERS);
   }
 
-  private static String cut(String text) {
-    return text.length() <= SHOWN_CHARACTERS ? text : text.substring(0, SHOWN_CHARACTERS) + "...";
+  private static JsonNode shorten(JsonNode value) {
+    return value.isTextual()
+        ? TextNode.valueOf(Excerpt.of(value.textValue(), 2 * SHOWN_CHARACTERS))
+        : value;
   }
 }

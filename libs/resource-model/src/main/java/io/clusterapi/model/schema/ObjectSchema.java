@@ -2,8 +2,8 @@ package io.clusterapi.model.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -48,10 +48,10 @@ public final class ObjectSchema {
   /**
    * Removes unknown fields, and null values of fields that do not allow null. Changes the object.
    *
-   * @return one error for each removed unknown field
+   * @return the errors for the removed unknown fields
    */
   public List<FieldError> prune(ObjectNode object) {
-    List<FieldError> unknown = new ArrayList<>();
+    FieldErrors unknown = new FieldErrors();
     Pruning.prune(object, schema, Path.ROOT, unknown);
     return unknown;
   }
@@ -88,12 +88,17 @@ public final class ObjectSchema {
 
   /** Sets the schema's defaults in absent fields. Changes the object. */
   public void applyDefaults(ObjectNode object) {
-    Defaulting.apply(object, schema);
+    applyDefaults(object, value -> {});
+  }
+
+  /** Shows each default to the meter before it is copied. The meter may throw an exception. */
+  public void applyDefaults(ObjectNode object, Consumer<JsonNode> meter) {
+    Defaulting.apply(object, schema, meter);
   }
 
   /** Checks types and values. The object should have been pruned and defaulted. */
   public List<FieldError> validate(JsonNode object) {
-    List<FieldError> errors = new ArrayList<>();
+    FieldErrors errors = new FieldErrors();
     new Validation(errors).check(object, schema, Path.ROOT);
     return errors;
   }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Collection;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -17,7 +16,7 @@ public final class Pruning {
 
   private Pruning() {}
 
-  static void prune(JsonNode value, Schema schema, Path path, List<FieldError> unknown) {
+  static void prune(JsonNode value, Schema schema, Path path, FieldErrors unknown) {
     if (value instanceof ObjectNode object) {
       for (Iterator<Map.Entry<String, JsonNode>> it = object.fields(); it.hasNext(); ) {
         Map.Entry<String, JsonNode> field = it.next();
@@ -29,7 +28,7 @@ public final class Pruning {
             it.remove();
             // Charts write null for unset fields, also for those that the stored version lacks.
             if (!field.getValue().isNull()) {
-              unknown.add(unknown(path.field(field.getKey()), field.getKey(), schema));
+              unknown.report(() -> unknown(path.field(field.getKey()), field.getKey(), schema));
             }
           }
         } else if (field.getValue().isNull()) {
@@ -57,6 +56,9 @@ public final class Pruning {
     String best = null;
     int distance = NEAR + 1;
     for (String candidate : known) {
+      if (Math.abs(name.length() - candidate.length()) > NEAR) {
+        continue;
+      }
       int found = name.equalsIgnoreCase(candidate) ? 0 : distance(name, candidate);
       if (found < distance
           || (found == distance && best != null && candidate.compareTo(best) < 0)) {

@@ -11,18 +11,18 @@ import java.util.Set;
 
 /** Checks types, limits, enums, patterns and list keys of a value against its schema. */
 final class Validation {
-  private final List<FieldError> errors;
+  private final FieldErrors errors;
 
-  Validation(List<FieldError> errors) {
+  Validation(FieldErrors errors) {
     this.errors = errors;
   }
 
   void check(JsonNode value, Schema schema, Path path) {
     if (schema.supported != null && !value.isTextual() && !schema.supported.contains(value)) {
-      errors.add(FieldError.notSupported(path.toString(), value, shown(schema.supported)));
+      errors.report(() -> FieldError.notSupported(path.toString(), value, shown(schema.supported)));
       return;
     }
-    int before = errors.size();
+    long before = errors.count();
     combined(value, schema, path);
     switch (schema.type) {
       case OBJECT -> object(value, schema, path);
@@ -40,20 +40,20 @@ final class Validation {
               value.isIntegralNumber() || value.isTextual(), value, "an integer or a string", path);
       case ANY -> untyped(value, schema, path);
     }
-    if (schema.goType != null && errors.size() == before) {
+    if (schema.goType != null && errors.count() == before) {
       schema.goType.problem(value).ifPresent(why -> refuseForGo(value, schema.goType, why, path));
     }
     if (schema.textRule != null && value.isTextual()) {
       schema
           .textRule
           .problem(value.asText())
-          .ifPresent(why -> errors.add(FieldError.invalid(path.toString(), value, why)));
+          .ifPresent(why -> errors.report(() -> FieldError.invalid(path.toString(), value, why)));
     }
   }
 
   private void refuseForGo(JsonNode value, GoType type, String why, Path path) {
     FieldError error = FieldError.invalid(path.toString(), value, why);
-    errors.add(type == GoType.BYTES ? error.withoutValue() : error);
+    errors.report(() -> type == GoType.BYTES ? error.withoutValue() : error);
   }
 
   /** A schema within {@code anyOf} names no type. Its keywords hold for values that they fit. */
@@ -73,22 +73,24 @@ final class Validation {
       schema.allOf.forEach(one -> check(value, one, path));
     }
     if (schema.anyOf != null && schema.anyOf.stream().noneMatch(one -> fits(value, one))) {
-      errors.add(
-          FieldError.invalid(path.toString(), value, "must match one of the schemas in anyOf"));
+      errors.report(
+          () ->
+              FieldError.invalid(path.toString(), value, "must match one of the schemas in anyOf"));
     }
     if (schema.oneOf != null
         && schema.oneOf.stream().filter(one -> fits(value, one)).count() != 1) {
-      errors.add(
-          FieldError.invalid(path.toString(), value, "must match exactly one schema in oneOf"));
+      errors.report(
+          () ->
+              FieldError.invalid(path.toString(), value, "must match exactly one schema in oneOf"));
     }
     if (schema.not != null && fits(value, schema.not)) {
-      errors.add(
-          FieldError.invalid(path.toString(), value, "must not match the schema in \"not\""));
+      errors.report(
+          () -> FieldError.invalid(path.toString(), value, "must not match the schema in \"not\""));
     }
   }
 
   private static boolean fits(JsonNode value, Schema schema) {
-    List<FieldError> found = new ArrayList<>();
+    FieldErrors found = new FieldErrors(0);
     new Validation(found).check(value, schema, Path.ROOT);
     return found.isEmpty();
   }
@@ -103,20 +105,21 @@ final class Validation {
     }
     for (String name : schema.required) {
       if (!value.has(name)) {
-        errors.add(FieldError.required(path.field(name).toString(), ""));
+        errors.report(() -> FieldError.required(path.field(name).toString(), ""));
       }
     }
     if (schema.minProperties != null && value.size() < schema.minProperties) {
-      errors.add(
-          FieldError.invalid(
-              path.toString(),
-              value,
-              "must set at least "
-                  + (schema.minProperties == 1 ? "1 field" : schema.minProperties + " fields")
-                  + "; leave it out instead"));
+      errors.report(
+          () ->
+              FieldError.invalid(
+                  path.toString(),
+                  value,
+                  "must set at least "
+                      + (schema.minProperties == 1 ? "1 field" : schema.minProperties + " fields")
+                      + "; leave it out instead"));
     }
     if (schema.maxProperties != null && value.size() > schema.maxProperties) {
-      errors.add(FieldError.tooMany(path.toString(), value.size(), schema.maxProperties));
+      errors.report(() -> FieldError.tooMany(path.toString(), value.size(), schema.maxProperties));
     }
     for (Iterator<Map.Entry<String, JsonNode>> it = value.fields(); it.hasNext(); ) {
       Map.Entry<String, JsonNode> field = it.next();
@@ -134,17 +137,19 @@ final class Validation {
       return;
     }
     if (schema.minItems != null && value.size() < schema.minItems) {
-      errors.add(
-          FieldError.invalid(
-              path.toString(),
-              value,
-              "must have at least " + schema.minItems + " items, or be left out"));
+      errors.report(
+          () ->
+              FieldError.invalid(
+                  path.toString(),
+                  value,
+                  "must have at least " + schema.minItems + " items, or be left out"));
     }
     if (schema.maxItems != null && value.size() > schema.maxItems) {
-      errors.add(FieldError.tooMany(path.toString(), value.size(), schema.maxItems));
+      errors.report(() -> FieldError.tooMany(path.toString(), value.size(), schema.maxItems));
     }
     if (schema.uniqueItems && new HashSet<>(elements(value)).size() < value.size()) {
-      errors.add(FieldError.invalid(path.toString(), value, "must not have the same item twice"));
+      errors.report(
+          () -> FieldError.invalid(path.toString(), value, "must not have the same item twice"));
     }
     if (schema.items != null) {
       for (int i = 0; i < value.size(); i++) {
@@ -163,16 +168,19 @@ final class Validation {
   }
 
   private void uniqueKeys(JsonNode value, Schema schema, Path path) {
-    Set<List<JsonNode>> seen = new HashSet<>();
+    Set<String> seen = new HashSet<>();
     for (int i = 0; i < value.size(); i++) {
       List<JsonNode> keys = new ArrayList<>();
       for (String key : schema.listMapKeys) {
         keys.add(value.get(i).path(key));
       }
-      if (!seen.add(keys)) {
-        errors.add(
-            FieldError.duplicate(
-                path.element(i).field(schema.listMapKeys.get(0)).toString(), keys.get(0)));
+      Path element = path.element(i);
+      // Unlike trees, strings with equal hash codes do not slow a set down.
+      if (!seen.add(keys.toString())) {
+        errors.report(
+            () ->
+                FieldError.duplicate(
+                    element.field(schema.listMapKeys.get(0)).toString(), keys.get(0)));
       }
     }
   }
@@ -183,28 +191,30 @@ final class Validation {
     }
     String text = value.textValue();
     if (schema.supported != null && !schema.supported.contains(value)) {
-      errors.add(FieldError.notSupported(path.toString(), value, shown(schema.supported)));
+      errors.report(() -> FieldError.notSupported(path.toString(), value, shown(schema.supported)));
       return;
     }
     if (schema.minLength != null && text.length() < schema.minLength) {
-      errors.add(
-          FieldError.invalid(
-              path.toString(),
-              value,
-              schema.minLength == 1
-                  ? "must not be empty"
-                  : "must have at least " + schema.minLength + " characters"));
+      errors.report(
+          () ->
+              FieldError.invalid(
+                  path.toString(),
+                  value,
+                  schema.minLength == 1
+                      ? "must not be empty"
+                      : "must have at least " + schema.minLength + " characters"));
       return;
     }
     if (schema.maxLength != null && text.length() > schema.maxLength) {
       long characters = text.codePointCount(0, text.length());
       if (characters > schema.maxLength) {
-        errors.add(FieldError.tooLong(path.toString(), schema.maxLength, characters));
+        errors.report(() -> FieldError.tooLong(path.toString(), schema.maxLength, characters));
         return;
       }
     }
     if (schema.pattern != null && !schema.pattern.matcher(text).find()) {
-      errors.add(FieldError.invalid(path.toString(), value, "must match '" + schema.pattern + "'"));
+      errors.report(
+          () -> FieldError.invalid(path.toString(), value, "must match '" + schema.pattern + "'"));
     }
     if (schema.format != null) {
       format(value, text, schema.format, path);
@@ -214,15 +224,18 @@ final class Validation {
   private void format(JsonNode value, String text, String format, Path path) {
     if (format.equals("date-time")) {
       if (GoType.readTime(text).isEmpty()) {
-        errors.add(
-            FieldError.invalid(path.toString(), value, GoType.TIME.problem(value).orElseThrow()));
+        errors.report(
+            () ->
+                FieldError.invalid(
+                    path.toString(), value, GoType.TIME.problem(value).orElseThrow()));
       }
     } else if (format.equals("byte")) {
       try {
         Base64.getDecoder().decode(text);
       } catch (IllegalArgumentException e) {
         // The decoder's own message would quote the value.
-        errors.add(FieldError.invalid(path.toString(), value, "must be base64").withoutValue());
+        errors.report(
+            () -> FieldError.invalid(path.toString(), value, "must be base64").withoutValue());
       }
     }
   }
@@ -232,11 +245,12 @@ final class Validation {
       return;
     }
     if ("int32".equals(schema.format) ? !value.canConvertToInt() : !value.canConvertToLong()) {
-      errors.add(
-          FieldError.invalid(
-              path.toString(),
-              value,
-              "must fit into " + ("int32".equals(schema.format) ? "32" : "64") + " bits"));
+      errors.report(
+          () ->
+              FieldError.invalid(
+                  path.toString(),
+                  value,
+                  "must fit into " + ("int32".equals(schema.format) ? "32" : "64") + " bits"));
       return;
     }
     range(value, schema, path);
@@ -248,14 +262,16 @@ final class Validation {
             ? value.asDouble() <= schema.minimum
             : value.asDouble() < schema.minimum)) {
       String bound = schema.exclusiveMinimum ? "must be more than " : "must be at least ";
-      errors.add(FieldError.invalid(path.toString(), value, bound + plain(schema.minimum)));
+      errors.report(
+          () -> FieldError.invalid(path.toString(), value, bound + plain(schema.minimum)));
     }
     if (schema.maximum != null
         && (schema.exclusiveMaximum
             ? value.asDouble() >= schema.maximum
             : value.asDouble() > schema.maximum)) {
       String bound = schema.exclusiveMaximum ? "must be less than " : "must be at most ";
-      errors.add(FieldError.invalid(path.toString(), value, bound + plain(schema.maximum)));
+      errors.report(
+          () -> FieldError.invalid(path.toString(), value, bound + plain(schema.maximum)));
     }
   }
 
@@ -265,9 +281,10 @@ final class Validation {
 
   private boolean expect(boolean fits, JsonNode value, String wanted, Path path) {
     if (!fits) {
-      errors.add(
-          FieldError.wrongType(
-              path.toString(), value, "must be " + wanted + ", found " + found(value)));
+      errors.report(
+          () ->
+              FieldError.wrongType(
+                  path.toString(), value, "must be " + wanted + ", found " + found(value)));
     }
     return fits;
   }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.schema.FieldError;
+import io.clusterapi.model.schema.FieldErrors;
 import io.clusterapi.model.schema.ObjectSchema;
 import io.clusterapi.topology.limit.Budget;
 import io.clusterapi.topology.limit.LimitExceeded;
@@ -19,6 +20,9 @@ import java.util.function.BiConsumer;
 public final class VariableType {
   /** {@link ObjectSchema} checks objects only, so a value of any type is wrapped in this field. */
   private static final String FIELD = "value";
+
+  /** Defaults stay in memory, so a budget covers little more of them than an object may contain. */
+  private static final int DEFAULT_VALUE_WORK = 1_000;
 
   private final JsonNode document;
   private final ObjectSchema schema;
@@ -41,7 +45,8 @@ public final class VariableType {
       ClusterClassSpec.Variable variable, String path, Budget budget) {
     String at = path + ".schema.openAPIV3Schema";
     JsonNode document = variable.schema.openAPIV3Schema;
-    List<FieldError> errors = new ArrayList<>(SchemaCheck.problems(document, at, budget));
+    List<FieldError> errors = new FieldErrors();
+    errors.addAll(SchemaCheck.problems(document, at, budget));
     if (variable.name.equals("builtin")) {
       errors.add(FieldError.invalid(path + ".name", variable.name, "is reserved"));
     } else if (variable.name.contains(".")) {
@@ -78,7 +83,7 @@ public final class VariableType {
       return List.of();
     }
     VariableType type = new VariableType(schema, budget);
-    List<FieldError> errors = new ArrayList<>();
+    List<FieldError> errors = new FieldErrors();
     type.withDefaults(Optional.empty())
         .ifPresent(
             value -> errors.addAll(type.validate(value, Optional.empty(), path + ".default")));
@@ -103,7 +108,8 @@ public final class VariableType {
     budget.spend(Budget.NODE * repeatedNodes * Budget.countNodes(start.get()));
     ObjectNode holder = JsonNodeFactory.instance.objectNode();
     value.ifPresent(given -> holder.set(FIELD, given.deepCopy()));
-    schema.applyDefaults(holder);
+    schema.applyDefaults(
+        holder, added -> budget.spend(DEFAULT_VALUE_WORK * Budget.countNodes(added)));
     return Optional.of(holder.get(FIELD));
   }
 
@@ -126,7 +132,7 @@ public final class VariableType {
       errors.addAll(schema.validate(holder));
     }
     return errors.stream()
-        .map(error -> error.at(path + error.path().substring(FIELD.length())))
+        .map(error -> error.at(path + error.path().replaceFirst(FIELD, "")))
         .toList();
   }
 }

@@ -34,7 +34,15 @@ final class DownloadRelay {
         .compose(
             call ->
                 call.send()
-                    .compose(answer -> stream(answer, request.response()))
+                    .compose(
+                        answer ->
+                            answer.statusCode() == 404
+                                ? answer
+                                    .end()
+                                    .onSuccess(
+                                        ended ->
+                                            Failures.answer(request, ApiFailure.noSuchResource()))
+                                : stream(answer, request.response()))
                     .onFailure(failure -> call.reset()))
         .onFailure(
             failure ->

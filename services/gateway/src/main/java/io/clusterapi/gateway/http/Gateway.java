@@ -3,6 +3,7 @@ package io.clusterapi.gateway.http;
 import static io.clusterapi.gateway.http.RequestSteps.continueAfter;
 import static io.clusterapi.gateway.http.RequestSteps.respond;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.gateway.access.AccessLog;
 import io.clusterapi.gateway.access.AccountTokens;
 import io.clusterapi.gateway.access.Authentication;
@@ -26,13 +27,16 @@ import io.clusterapi.gateway.routing.MoveSteps;
 import io.clusterapi.gateway.routing.OwnerLimits;
 import io.clusterapi.gateway.routing.Owners;
 import io.clusterapi.gateway.write.Writes;
+import io.clusterapi.http.load.LargeRequests;
+import io.clusterapi.http.load.RequestMemory;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.ApiPath;
 import io.clusterapi.http.protocol.Bodies;
 import io.clusterapi.http.protocol.Events;
 import io.clusterapi.http.protocol.HistoryProtocol;
 import io.clusterapi.http.protocol.Representation;
-import io.clusterapi.http.protocol.RequestBody;
+import io.clusterapi.http.protocol.ResponseWriter;
+import io.clusterapi.http.serving.MoveApi;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.vertx.core.Future;
@@ -85,6 +89,10 @@ public final class Gateway {
   private final Restarts restarts;
   private final ObjectRequests objects;
   private final long maxBody;
+
+  /** For the gateway's own routes. Writes have another queue, since a plan waits for its writes. */
+  private final LargeRequests large;
+
   private final List<Endpoint> endpoints = new CopyOnWriteArrayList<>();
 
   /**
@@ -124,7 +132,8 @@ public final class Gateway {
     this.accessLog = parts.accessLog();
     this.host = parts.host();
     this.restarts = new Restarts(parts.owners(), forwarding, host);
-    this.objects = new ObjectRequests(parts, restarts);
+    this.large = new LargeRequests(vertx);
+    this.objects = new ObjectRequests(parts, restarts, large);
     this.maxBody = parts.maxBody();
   }
 
@@ -146,6 +155,7 @@ public final class Gateway {
         request.response().putHeader("Content-Type", "text/plain").end("ok");
         return;
       }
+      OwnerLimits.checkCredentials(request.headers());
       continueAfter(
           context,
           authentication
@@ -192,8 +202,7 @@ public final class Gateway {
     HttpServerRequest request = context.request();
     for (String warning : host.checkGroupVersion(user, path)) {
       // Added last, since the proxy replaces earlier headers.
-      context.addHeadersEndHandler(
-          ready -> request.response().headers().add("Warning", "299 - \"" + warning + "\""));
+      context.addHeadersEndHandler(ready -> ResponseWriter.warn(request.response(), warning));
     }
     Map<String, String> query = new LinkedHashMap<>();
     request.params().forEach(entry -> query.putIfAbsent(entry.getKey(), entry.getValue()));
@@ -267,13 +276,15 @@ public final class Gateway {
         Representation.JSON,
         reads
             ? endpoint.answer(user, path, new byte[0])
-            : RequestBody.read(request, maxBody)
-                .compose(
-                    body ->
-                        endpoint.repeatsAfterRestart()
-                            ? restarts.repeatAfterRestart(
-                                context, user, body.length, () -> endpoint.answer(user, path, body))
-                            : endpoint.answer(user, path, body)));
+            : withBody(
+                request,
+                user,
+                maxBody,
+                body ->
+                    endpoint.repeatsAfterRestart()
+                        ? restarts.repeatAfterRestart(
+                            context, user, body.length, () -> endpoint.answer(user, path, body))
+                        : endpoint.answer(user, path, body)));
   }
 
   private void forwardMoveStep(RoutingContext context, User user, ApiPath path) {
@@ -285,7 +296,14 @@ public final class Gateway {
         Future.all(rights.stream().map(right -> authorization.check(user, right)).toList()),
         allowed ->
             respond(
-                vertx, request, Representation.JSON, moves.answer(request, user, path, maxBody)));
+                vertx,
+                request,
+                Representation.JSON,
+                withBody(
+                    request,
+                    user,
+                    MoveApi.limit(maxBody),
+                    body -> moves.answer(request.method(), user, path, body))));
   }
 
   /** Records a request. An impersonation is a second entry. */
@@ -309,13 +327,29 @@ public final class Gateway {
         vertx,
         request,
         Representation.JSON,
-        RequestBody.read(request, maxBody)
-            .map(body -> Bodies.object(body, request.getHeader("Content-Type")))
-            .map(
-                sent ->
-                    Bodies.matchType(sent, path.apiVersion(), documents.discovery().kindAt(path)))
-            .compose(sent -> selfReviews.answer(user, path.group(), path.resource(), sent))
-            .map(review -> new Answer(201, review)));
+        withBody(
+            request,
+            user,
+            maxBody,
+            body -> {
+              ObjectNode sent = Bodies.object(body, request.getHeader("Content-Type"));
+              Bodies.matchType(sent, path.apiVersion(), documents.discovery().kindAt(path));
+              return selfReviews
+                  .answer(user, path.group(), path.resource(), sent)
+                  .map(review -> new Answer(201, review));
+            }));
+  }
+
+  /** Reads the body within the user's share of memory. A large body is used in its turn. */
+  private Future<Answer> withBody(
+      HttpServerRequest request, User user, long limit, Function<byte[], Future<Answer>> use) {
+    String caller = RequestSteps.caller(user);
+    return RequestMemory.of(vertx)
+        .withBody(
+            request,
+            caller,
+            limit,
+            body -> large.run(caller, body.length, load -> use.apply(body)));
   }
 
   private static boolean isHealth(String path) {

@@ -24,6 +24,8 @@ import io.clusterapi.gateway.write.DryRuns;
 import io.clusterapi.gateway.write.NamespaceGuard;
 import io.clusterapi.gateway.write.OwnershipGuard;
 import io.clusterapi.gateway.write.Writes;
+import io.clusterapi.http.load.LargeRequests;
+import io.clusterapi.http.load.RequestMemory;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.ApiPath;
 import io.clusterapi.http.protocol.Representation;
@@ -42,7 +44,10 @@ import java.util.stream.Stream;
 
 /** Serves the authorized requests for objects and events. */
 final class ObjectRequests {
+  private static final long BUFFERED_BYTES = 128 << 10;
+
   private final Vertx vertx;
+  private final RequestMemory memory;
   private final Authorization authorization;
   private final Forwarding forwarding;
   private final Host host;
@@ -55,9 +60,12 @@ final class ObjectRequests {
   private final EventLists events;
   private final TokenRequests tokens;
   private final Restarts restarts;
+  private final LargeRequests large;
 
-  ObjectRequests(Gateway.Parts parts, Restarts restarts) {
+  ObjectRequests(Gateway.Parts parts, Restarts restarts, LargeRequests large) {
+    this.large = large;
     this.vertx = parts.vertx();
+    this.memory = RequestMemory.of(vertx);
     this.authorization = parts.authorization();
     this.forwarding = parts.forwarding();
     this.host = parts.host();
@@ -101,7 +109,14 @@ final class ObjectRequests {
     }
     host.checkRequest(call);
     if (TokenRequests.serves(call)) {
-      sendWhole(request, call, tokens::answer);
+      sendWhole(
+          request,
+          call,
+          whole ->
+              large.run(
+                  RequestSteps.caller(call.user()),
+                  whole.body().length,
+                  load -> tokens.answer(whole)));
       return;
     }
     if (!right.readOnly()) {
@@ -129,7 +144,7 @@ final class ObjectRequests {
           } else if (!right.readOnly() && (!reviews.isEmpty() || writes.intercepts(call))) {
             sendWhole(request, call, whole -> writes.send(whole, reviews));
           } else {
-            forwarding.forward(request, kind, call.user());
+            forward(context, call, right);
           }
         });
   }
@@ -145,15 +160,43 @@ final class ObjectRequests {
   private void sendWhole(
       HttpServerRequest request, ApiCall call, Function<ApiCall, Future<Answer>> send) {
     Representation wanted = Representation.negotiate(request.getHeader("Accept"));
-    Future<byte[]> body =
+    String caller = RequestSteps.caller(call.user());
+    Function<byte[], Future<Answer>> withBody =
+        bytes -> send.apply(call.withBody(call.contentType(), bytes));
+    Future<Answer> answered =
         request.isEnded()
-            ? Future.succeededFuture(new byte[0])
-            : RequestBody.read(request, maxBody);
-    respond(
-        vertx,
-        request,
-        wanted,
-        body.compose(bytes -> send.apply(call.withBody(call.contentType(), bytes))));
+            ? Future.succeededFuture(new byte[0]).compose(withBody)
+            : memory.withBody(request, caller, maxBody, withBody);
+    answered.onComplete(
+        ended -> {
+          Answer answer = ended.result();
+          if (ended.failed() || !answer.ok()) {
+            respond(vertx, request, wanted, answered);
+          } else {
+            memory
+                .send(
+                    request.response(),
+                    caller,
+                    wanted,
+                    answer.code(),
+                    answer.body(),
+                    answer.warnings())
+                .onFailure(failure -> Failures.answer(request, failure));
+          }
+        });
+  }
+
+  /** Streams a request to its owner. Its body needs room for what the connections buffer. */
+  private void forward(RoutingContext context, ApiCall call, Right right) {
+    if (!right.readOnly() && !context.response().closed()) {
+      long declared = RequestBody.declaredLength(context.request());
+      // Most deletions have neither a body nor a length.
+      boolean streams = declared < 0 && !call.method().equals("DELETE");
+      long buffered = streams ? BUFFERED_BYTES : Math.min(Math.max(0, declared), BUFFERED_BYTES);
+      Runnable release = memory.reserve(RequestSteps.caller(call.user()), buffered);
+      context.addEndHandler(ended -> release.run());
+    }
+    forwarding.forward(context.request(), call.kind(), call.user());
   }
 
   /** Sends a list or the deletion of a collection, and reports no objects if the owner is down. */

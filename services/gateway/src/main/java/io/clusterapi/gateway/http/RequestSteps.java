@@ -1,5 +1,6 @@
 package io.clusterapi.gateway.http;
 
+import io.clusterapi.gateway.access.User;
 import io.clusterapi.gateway.api.Answer;
 import io.clusterapi.gateway.api.Failures;
 import io.clusterapi.http.protocol.Representation;
@@ -14,6 +15,13 @@ import java.util.function.Consumer;
 /** Connects asynchronous checks and results to an HTTP request. */
 final class RequestSteps {
   private RequestSteps() {}
+
+  /**
+   * Whose share a request uses. A user who may impersonate others has one share for all of them.
+   */
+  static String caller(User user) {
+    return user.impersonator().orElse(user).name();
+  }
 
   /** Continues a request after a check. Most checks are complete at once. */
   static <T> void continueAfter(RoutingContext context, Future<T> check, Consumer<T> then) {

@@ -20,11 +20,9 @@ import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.UnservedKinds;
-import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.ManifestInvalid;
 import io.clusterapi.model.manifest.ManifestObject;
 import io.clusterapi.model.manifest.ManifestTooLarge;
-import io.clusterapi.model.manifest.Manifests;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -85,13 +83,20 @@ final class ManifestApplier {
    * result, for document -1.
    */
   Future<Void> run(Submission submission, Function<ManifestResult, Future<Void>> publish) {
-    List<ManifestObject> objects;
-    try {
-      objects = read(submission);
-    } catch (RuntimeException e) {
-      return publish.apply(
-          Results.refuseWhole(submission.id(), submission.action(), explain(submission, e)));
-    }
+    return vertx
+        .executeBlocking(() -> PackedManifest.read(submission.manifest(), maxBytes), false)
+        .compose(
+            objects -> apply(submission, objects, publish),
+            failure ->
+                publish.apply(
+                    Results.refuseWhole(
+                        submission.id(), submission.action(), explain(submission, failure))));
+  }
+
+  private Future<Void> apply(
+      Submission submission,
+      PackedManifest objects,
+      Function<ManifestResult, Future<Void>> publish) {
     Retries retries = new Retries(vertx, System.nanoTime() + retryFor.toNanos());
     Future<WriteOnce.Registered> registration =
         once.register(submission, retries)
@@ -122,18 +127,6 @@ final class ManifestApplier {
         .onSuccess(ended -> vertx.runOnContext(next -> runInTurn(indexes, step, done)));
   }
 
-  private List<ManifestObject> read(Submission submission) {
-    Limits limits = Limits.DEFAULT;
-    List<ManifestObject> objects =
-        Manifests.read(
-            submission.manifest(),
-            new Limits(maxBytes, limits.maxDepth(), limits.maxNodes(), limits.maxAliasNodes()));
-    if (objects.isEmpty()) {
-      throw ApiFailure.badRequest("the manifest contains no objects");
-    }
-    return objects;
-  }
-
   private static ApiFailure explain(Submission submission, Throwable failure) {
     if (failure instanceof ManifestTooLarge) {
       return ApiFailure.of(413, "RequestEntityTooLarge", failure.getMessage());
@@ -151,7 +144,7 @@ final class ManifestApplier {
   }
 
   private Future<ManifestResult> answer(
-      WriteOnce.Registered registered, List<ManifestObject> objects, int index, Retries retries) {
+      WriteOnce.Registered registered, PackedManifest objects, int index, Retries retries) {
     Submission submission = registered.submission();
     ManifestObject object = objects.get(index);
     ManifestResult.Builder result =

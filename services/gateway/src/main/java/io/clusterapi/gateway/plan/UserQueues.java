@@ -30,8 +30,7 @@ final class UserQueues {
   synchronized Future<Answer> enqueue(String user, Callable<Answer> work) {
     Deque<Future<?>> queue = queues.getOrDefault(user, new ArrayDeque<>());
     if (queue.size() >= MAX_OF_USER || (queue.isEmpty() && queues.size() >= MAX_USERS)) {
-      throw ApiFailure.of(
-          429, "TooManyRequests", "too many " + requests + " are waiting; try again shortly");
+      throw ApiFailure.tooManyRequests("too many " + requests + " are waiting");
     }
     Future<?> earlier = queue.isEmpty() ? Future.succeededFuture() : queue.getLast();
     Future<Answer> result = earlier.transform(done -> threads.executeBlocking(work, false));

@@ -13,6 +13,7 @@ import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
+import io.clusterapi.model.manifest.TreeSize;
 import io.clusterapi.topology.plan.CurrentTopology;
 import io.clusterapi.topology.plan.TopologyFailure;
 import io.clusterapi.topology.plan.TopologyLabels;
@@ -33,10 +34,15 @@ import java.util.concurrent.TimeoutException;
 final class UserView implements StoredObjects {
   private static final Duration TIME_LIMIT = Duration.ofSeconds(20);
 
+  private static final int LARGE_OBJECT = 5_000;
+  private static final int MOST_LARGE_VALUES = 200_000;
+
   private final Plans.Services services;
   private final User user;
   private final long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
   private final Map<String, Optional<ObjectNode>> read = new HashMap<>();
+
+  private long largeValues;
 
   /** The user may not read an object that the plan needs. */
   static final class Hidden extends RuntimeException {
@@ -63,7 +69,7 @@ final class UserView implements StoredObjects {
 
   /** Sends a write as a dry run. A refusal is an answer. */
   Answer tryWrite(ProposedWrite write, String namespace) {
-    return awaitAnswer(services.tryAsUser().apply(write.toCall(namespace, user)));
+    return keep(awaitAnswer(services.tryAsUser().apply(write.toCall(namespace, user))));
   }
 
   @Override
@@ -164,12 +170,27 @@ final class UserView implements StoredObjects {
     if (!answer.ok()) {
       throw ApiFailure.badRequest(answer.message());
     }
-    return Optional.of(answer.body());
+    return Optional.of(call.path().collection() ? answer.body() : keep(answer).body());
+  }
+
+  /** A short request can name many large objects, which would all stay in memory. */
+  private Answer keep(Answer answer) {
+    long values = TreeSize.of(answer.body()).values();
+    largeValues += values > LARGE_OBJECT ? values : 0;
+    if (largeValues > MOST_LARGE_VALUES) {
+      throw ApiFailure.growsTooLarge(
+          "the large objects of this request have more than %d values: name fewer of them"
+              .formatted(MOST_LARGE_VALUES));
+    }
+    return answer;
   }
 
   /** An outage fails the whole plan: a part of a plan would look like a harmless change. */
   private Answer awaitAnswer(Future<Answer> call) {
     Answer answer = await(call);
+    if (answer.code() == 429) {
+      throw ApiFailure.tooManyRequests("too many large requests are in progress");
+    }
     if (answer.code() >= 500) {
       throw Outages.passOn(answer);
     }
@@ -203,14 +224,15 @@ final class UserView implements StoredObjects {
             kind.plural(),
             object.at("/metadata/name").asText(),
             "");
-    return awaitAnswer(
-        services
-            .tryAsUser()
-            .apply(
-                ApiCall.of("PATCH", kind, path, user)
-                    .withBody(ApiCall.APPLY, object)
-                    .withParameter("force", "true")
-                    .withParameter("fieldValidation", "Strict")
-                    .withParameter("fieldManager", "clusterctl")));
+    return keep(
+        awaitAnswer(
+            services
+                .tryAsUser()
+                .apply(
+                    ApiCall.of("PATCH", kind, path, user)
+                        .withBody(ApiCall.APPLY, object)
+                        .withParameter("force", "true")
+                        .withParameter("fieldValidation", "Strict")
+                        .withParameter("fieldManager", "clusterctl"))));
   }
 }

@@ -145,6 +145,10 @@ public final class Forwarding {
     return openWatches;
   }
 
+  public Vertx vertx() {
+    return vertx;
+  }
+
   public OwnerWaits waits() {
     return waits;
   }

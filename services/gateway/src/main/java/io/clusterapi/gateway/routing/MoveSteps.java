@@ -6,7 +6,7 @@ import io.clusterapi.gateway.access.User;
 import io.clusterapi.gateway.api.Answer;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.ApiPath;
-import io.clusterapi.http.protocol.RequestBody;
+import io.clusterapi.http.protocol.Bodies;
 import io.clusterapi.http.serving.MoveApi;
 import io.clusterapi.model.AccessKinds;
 import io.clusterapi.model.Kinds;
@@ -15,7 +15,6 @@ import io.clusterapi.model.Owner;
 import io.clusterapi.model.move.MoveParticipant;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
-import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -49,22 +48,19 @@ public final class MoveSteps {
   }
 
   /** Runs a step in the service that the path names, or lists the services if it names none. */
-  public Future<Answer> answer(HttpServerRequest request, User user, ApiPath path, long maxBody) {
-    if (!request.method().equals(HttpMethod.POST)) {
+  public Future<Answer> answer(HttpMethod method, User user, ApiPath path, byte[] body) {
+    if (!method.equals(HttpMethod.POST)) {
       throw ApiFailure.methodNotAllowed("moves support only POST: use clusterctl move");
     }
-    return RequestBody.read(request, MoveApi.limit(maxBody))
-        .compose(
-            body ->
-                path.collection()
-                    ? Future.succeededFuture(listServices())
-                    : client.send(
-                        findService(path),
-                        HttpMethod.POST,
-                        MoveApi.PATH + path.subresource(),
-                        "application/json",
-                        checkRights(user, path, body),
-                        user.name()));
+    return path.collection()
+        ? Future.succeededFuture(listServices())
+        : client.send(
+            findService(path),
+            HttpMethod.POST,
+            MoveApi.PATH + path.subresource(),
+            "application/json",
+            checkRights(user, path, body),
+            user.name());
   }
 
   /**
@@ -77,7 +73,7 @@ public final class MoveSteps {
         || !List.of("write", "remove").contains(path.subresource())) {
       return body;
     }
-    JsonNode step = Answer.parse(200, body, List.of()).body();
+    JsonNode step = Bodies.jsonOfObjects(body);
     Stream.concat(
             step.path("entries").valueStream(),
             step.path("items").valueStream().map(item -> item.path("entry")))

@@ -18,7 +18,27 @@ public final class OwnerLimits {
   /** Owners take a request line of 4,096 bytes, with the method and the protocol. */
   private static final int MAX_ADDRESS_BYTES = 4_080;
 
+  /** The server reads somewhat more, since it can only reject a request without a message. */
+  private static final int MAX_CREDENTIAL_BYTES = 1 << 20;
+
   private OwnerLimits() {}
+
+  /**
+   * @throws ApiFailure 431 if the headers that identify the client are too large
+   */
+  public static void checkCredentials(MultiMap headers) {
+    long bytes = 0;
+    for (Map.Entry<String, String> header : headers) {
+      bytes += isCredential(header.getKey()) ? header.getValue().length() : 0;
+    }
+    if (bytes > MAX_CREDENTIAL_BYTES) {
+      throw ApiFailure.of(
+          431,
+          "RequestHeaderFieldsTooLarge",
+          "the credentials have %d bytes, at most %d are allowed: use a token with fewer groups"
+              .formatted(bytes, MAX_CREDENTIAL_BYTES));
+    }
+  }
 
   /** Whether a header identifies the client. It may be large, and no owner gets it. */
   static boolean isCredential(String header) {

@@ -10,6 +10,7 @@ import io.clusterapi.gateway.api.WriteReview.Change;
 import io.clusterapi.gateway.api.WriteReview.Operation;
 import io.clusterapi.gateway.routing.Forwarding;
 import io.clusterapi.http.KeyedQueue;
+import io.clusterapi.http.load.Load;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.ApiPath;
 import io.clusterapi.http.protocol.Bodies;
@@ -41,13 +42,16 @@ final class ReviewedWrite {
   private final Forwarding owner;
   private final List<WriteReview> reviews;
   private final ApiCall write;
+  private final Load load;
   private final KeyedQueue<List<String>> retries;
 
   ReviewedWrite(
       Forwarding owner,
       List<WriteReview> reviews,
       ApiCall write,
-      KeyedQueue<List<String>> retries) {
+      KeyedQueue<List<String>> retries,
+      Load load) {
+    this.load = load;
     this.retries = retries;
     this.owner = owner;
     this.reviews = reviews;
@@ -84,6 +88,7 @@ final class ReviewedWrite {
               if (!result.ok()) {
                 return Future.succeededFuture(result);
               }
+              load.count(result.body());
               Future<Answer> stored =
                   result.code() == 201 ? create(result.body()) : update(result.body());
               // A conflict that the user's own preconditions cause ends at the next preview.
@@ -119,6 +124,7 @@ final class ReviewedWrite {
               if (!old.ok()) {
                 return Future.succeededFuture(old);
               }
+              load.count(old.body());
               if (!version(old.body()).equals(version(object))) {
                 return Future.succeededFuture(stale(write.path()));
               }
@@ -129,7 +135,7 @@ final class ReviewedWrite {
   }
 
   private Future<Answer> reviewAndStore(Change proposed, ApiCall target) {
-    return mutate(proposed)
+    return load.compute(() -> mutate(proposed))
         .compose(
             change -> {
               ObjectNode object = change.object().deepCopy();
@@ -152,7 +158,7 @@ final class ReviewedWrite {
     if (!dryRun.ok()) {
       return Future.succeededFuture(dryRun);
     }
-    return validate(change.withObject(dryRun.body()))
+    return load.compute(() -> validate(change.withObject(dryRun.body())))
         .compose(valid -> store.isDryRun() ? Future.succeededFuture(dryRun) : owner.send(store));
   }
 
@@ -160,6 +166,7 @@ final class ReviewedWrite {
     ObjectNode options = Mapper.json().createObjectNode();
     if (write.body().length > 0
         && Bodies.options(write.body(), write.contentType()) instanceof ObjectNode sent) {
+      load.count(sent);
       options.setAll(sent);
     }
     return options;
@@ -171,6 +178,9 @@ final class ReviewedWrite {
             old -> {
               if (!old.ok()) {
                 return Future.succeededFuture(old);
+              }
+              if (!write.path().collection()) {
+                load.count(old.body());
               }
               String wanted =
                   options

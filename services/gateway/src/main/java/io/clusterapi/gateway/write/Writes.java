@@ -7,6 +7,8 @@ import io.clusterapi.gateway.api.WriteReview;
 import io.clusterapi.gateway.routing.Forwarding;
 import io.clusterapi.gateway.routing.OwnerConnections;
 import io.clusterapi.http.KeyedQueue;
+import io.clusterapi.http.load.LargeRequests;
+import io.clusterapi.http.load.Load;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.vertx.core.Future;
 import jakarta.inject.Inject;
@@ -19,6 +21,7 @@ import java.util.stream.Stream;
 public final class Writes {
   private final Forwarding forwarding;
   private final Host host;
+  private final LargeRequests large;
   private final KeyedQueue<List<String>> retries = new KeyedQueue<>();
 
   @Inject
@@ -29,6 +32,7 @@ public final class Writes {
   public Writes(Forwarding forwarding, Host host) {
     this.forwarding = forwarding;
     this.host = host;
+    this.large = new LargeRequests(forwarding.vertx());
   }
 
   /** Whether a write must go through {@link #send}. Any other write may stream to its owner. */
@@ -50,18 +54,25 @@ public final class Writes {
         Stream.concat(first.stream(), host.reviews().stream())
             .filter(review -> review.appliesTo(write))
             .toList();
-    return Future.succeededFuture()
-        .compose(
-            now -> host.needsPreparation(write) ? host.prepare(write) : Future.succeededFuture())
-        .compose(
-            prepared ->
-                reviews.isEmpty()
-                    ? forwarding.send(write)
-                    : new ReviewedWrite(forwarding, reviews, write, retries).run())
+    return large
+        .run(
+            write.user().impersonator().orElse(write.user()).name(),
+            write.body().length,
+            load -> prepareAndSend(write, reviews, load))
         .recover(
             failure ->
                 failure instanceof ApiFailure refusal
                     ? Future.succeededFuture(Answer.of(refusal))
                     : Future.failedFuture(failure));
+  }
+
+  private Future<Answer> prepareAndSend(ApiCall write, List<WriteReview> reviews, Load load) {
+    Future<?> prepared =
+        host.needsPreparation(write) ? host.prepare(write) : Future.succeededFuture();
+    return prepared.compose(
+        ready ->
+            reviews.isEmpty()
+                ? forwarding.send(write)
+                : new ReviewedWrite(forwarding, reviews, write, retries, load).run());
   }
 }

@@ -23,8 +23,11 @@ import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -299,6 +302,30 @@ class PlansTest {
         .create(Kinds.of(EtcdSnapshot.class), (ObjectNode) Mapper.json().readTree(json), List.of())
         .await()
         .indefinitely();
+  }
+
+  @Test
+  void aShortRequestCannotLoadManyLargeObjects() throws IOException {
+    String labels =
+        IntStream.range(0, 15_000)
+            .mapToObj("\"a%d\":\"\""::formatted)
+            .collect(Collectors.joining(","));
+    List<String> changes = new ArrayList<>();
+    for (String name : List.of("large-a", "large-b", "large-c", "large-d")) {
+      store(
+          """
+          {"apiVersion":"bootstrap.cluster.x-k8s.io/v1beta2","kind":"KubeadmConfigTemplate",
+           "metadata":{"name":"%s","labels":{%s}},"spec":{"template":{"spec":{"format":"cloud-config"}}}}
+          """
+              .formatted(name, labels));
+      changes.add(
+          patch("KubeadmConfigTemplate", name, "")
+              .replace("cluster.x-k8s.io", "bootstrap.cluster.x-k8s.io"));
+    }
+
+    Reply reply = plan(EDITOR, "demo", String.join(",", changes));
+
+    assertThat(reply.code()).as(reply.message()).isEqualTo(413);
   }
 
   private static Reply plan(String user, String cluster, String changes) {

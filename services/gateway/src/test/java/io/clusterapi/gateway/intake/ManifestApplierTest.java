@@ -421,6 +421,22 @@ class ManifestApplierTest {
     return run(ManifestAction.APPLY, manifest, true).get(0);
   }
 
+  @Test
+  void aSubmissionWithTooManyValuesIsRefusedWhole() {
+    String list = "\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: big}, a: [%s1]}";
+
+    List<ManifestResult> object =
+        run(ManifestAction.APPLY, MANIFEST + list.formatted("1,".repeat(64_000)));
+    List<ManifestResult> all =
+        run(ManifestAction.APPLY, MANIFEST + list.formatted("1,".repeat(1_000_000)));
+
+    assertThat(object).extracting(ManifestResult::getCode).containsExactly(413);
+    assertThat(object.get(0).getMessage()).contains("document 3: ConfigMap big", "at most 64000");
+    assertThat(all).extracting(ManifestResult::getCode).containsExactly(413);
+    assertThat(all.get(0).getMessage()).contains("document 3", "more than 200000 values");
+    assertThat(audited).isEmpty();
+  }
+
   private List<ManifestResult> run(ManifestAction action, String manifest) {
     return run(action, manifest, false);
   }

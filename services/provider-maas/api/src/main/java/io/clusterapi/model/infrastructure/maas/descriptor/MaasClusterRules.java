@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
 /** Upstream's webhook for MaasCluster, and checks that MAAS itself would make too late. */
 final class MaasClusterRules implements Rules {
   private static final Pattern DOMAIN =
-      Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)*");
+      Pattern.compile(
+          "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)*+");
 
   /** An empty host and the port 0 leave the choice to the provider, also in a later write. */
   @Override
