@@ -60,6 +60,13 @@ public final class RawApi {
     return send("GET", path, "application/json", "");
   }
 
+  public Answer getWithToken(String path, String token) throws IOException, InterruptedException {
+    return send(
+        HttpRequest.newBuilder(address.resolve(path))
+            .header("Authorization", "Bearer " + token)
+            .build());
+  }
+
   /** A collection as the Table that kubectl prints. */
   public JsonNode table(String path) throws IOException, InterruptedException {
     return send("GET", path, "application/json", "", "application/json;as=Table;v=v1;g=meta.k8s.io")
@@ -95,6 +102,10 @@ public final class RawApi {
             .method(
                 method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body))
             .build();
+    return send(request);
+  }
+
+  private Answer send(HttpRequest request) throws IOException, InterruptedException {
     var response = client.send(request, BodyHandlers.ofString());
     return new Answer(
         response.statusCode(), response.body(), response.headers().firstValue("Retry-After"));

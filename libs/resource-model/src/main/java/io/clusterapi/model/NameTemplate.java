@@ -16,6 +16,9 @@ public final class NameTemplate {
   private static final Pattern EXPRESSION = Pattern.compile("\\{\\{-?(.*?)-?}}");
   private static final Pattern VARIABLE = Pattern.compile("\\.([A-Za-z][A-Za-z0-9.]*)");
 
+  /** Above the limits of all schemas. The search for expressions takes quadratic time. */
+  private static final int LONGEST = 4_096;
+
   private record Part(String text, boolean variable) {}
 
   private final List<Part> parts;
@@ -29,6 +32,9 @@ public final class NameTemplate {
    * @throws IllegalArgumentException when the template contains more than text and known variables
    */
   public static NameTemplate parse(String template, Set<String> known) {
+    if (template.length() > LONGEST) {
+      throw new IllegalArgumentException("the template is too long to be read: shorten it");
+    }
     List<Part> parts = new ArrayList<>();
     Matcher expression = EXPRESSION.matcher(template);
     int end = 0;
