@@ -1220,6 +1220,27 @@ spec:
                       description: The infrastructure has been provisioned.
                       type: boolean
                   type: object
+                kubeadm:
+                  description: Network settings that the workload cluster uses. This field does not exist in upstream Cluster API.
+                  properties:
+                    certSANs:
+                      description: Further names and addresses in the API server's certificate.
+                      items:
+                        type: string
+                      type: array
+                    controlPlaneEndpoint:
+                      description: Host and port at which the nodes reach the API server.
+                      type: string
+                    dnsDomain:
+                      description: DNS domain of Services.
+                      type: string
+                    podSubnet:
+                      description: "Address ranges of Pods, separated by commas."
+                      type: string
+                    serviceSubnet:
+                      description: "Address ranges of Services, separated by commas."
+                      type: string
+                  type: object
                 lifecycle:
                   description: Version and lifecycle milestones of the cluster. This field does not exist in upstream Cluster API.
                   properties:

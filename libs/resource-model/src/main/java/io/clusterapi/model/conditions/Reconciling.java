@@ -17,6 +17,12 @@ import java.util.stream.Stream;
 public final class Reconciling {
   public static final String TYPE = "Reconciling";
 
+  /** This condition is False, and exists only while the running network differs from the spec. */
+  public static final String NETWORK = "NetworkAsDeclared";
+
+  public static final String DIFFERS = "DeclaredValueDiffers";
+
+
   private static final Set<String> KINDS =
       Set.of("Cluster", "KubeadmControlPlane", "MachineDeployment", "MachinePool");
   private static final String TOPOLOGY = "TopologyReconciled";
@@ -51,7 +57,11 @@ public final class Reconciling {
         goals.add(TOPOLOGY);
       }
     }
-    return sum(conditions, goals);
+    Condition sum = sum(conditions, goals);
+    // Waiting would not end the difference, so Helm and Flux must not wait.
+    return sum.getStatus().equals(Conditions.FALSE) && Conditions.isFalse(conditions, NETWORK)
+        ? Conditions.of(TYPE, false, DIFFERS, Conditions.message(conditions, NETWORK))
+        : sum;
   }
 
   /** For a Cluster that is paused or held. Nobody observes it, so it is never "AsDeclared". */

@@ -42,6 +42,11 @@ public class ClusterStatus {
           + " Cluster API.")
   public ClusterLifecycle lifecycle;
 
+  @JsonPropertyDescription(
+      "Network settings that the workload cluster uses. This field does not exist in upstream"
+          + " Cluster API.")
+  public KubeadmSettings kubeadm;
+
   @JsonPropertyDescription("Generation of the spec that this status describes.")
   @Min(1)
   public Long observedGeneration;

@@ -1,5 +1,7 @@
 package io.clusterapi.workload.kubeadm;
 
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.vertx.core.buffer.Buffer;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -26,6 +28,7 @@ public final class KubeadmConfigMap {
   private static final String KEY = "ClusterConfiguration";
   private static final long MAX_BYTES = 8 << 20;
   private static final int CONFLICT_ATTEMPTS = 5;
+  private static final ObjectMapper JSON = new ObjectMapper();
   private static final ObjectMapper YAML =
       new ObjectMapper(
           YAMLFactory.builder()
@@ -39,7 +42,9 @@ public final class KubeadmConfigMap {
     this.connection = connection;
   }
 
-  public boolean exists() {
+  /** The ClusterConfiguration; empty before initialization, and a missing node if unreadable. */
+  public Optional<JsonNode> peek() {
+    Buffer answer = Buffer.buffer();
     // A link asks this, and would keep fabric8's client for its whole life.
     try {
       connection.read(
@@ -47,11 +52,14 @@ public final class KubeadmConfigMap {
               "/api/v1/namespaces/kube-system/configmaps/" + NAME,
               MAX_BYTES,
               connection.settings().requestTimeout(),
-              piece -> {}));
-      return true;
+              answer::appendBuffer));
+      JsonNode configMap = JSON.readTree(answer.toString());
+      return Optional.of(YAML.readTree(configMap.path("data").path(KEY).asText()));
+    } catch (JsonProcessingException unreadable) {
+      return Optional.of(MissingNode.getInstance());
     } catch (WorkloadException e) {
       if (e.problem() == WorkloadException.Problem.NOT_FOUND) {
-        return false;
+        return Optional.empty();
       }
       throw e;
     }

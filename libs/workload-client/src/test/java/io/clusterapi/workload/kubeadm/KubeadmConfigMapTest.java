@@ -21,7 +21,7 @@ class KubeadmConfigMapTest {
 
   @Test
   void beforeInitializationThereIsNothingToChange() {
-    assertThat(connection.kubeadmConfig().exists()).isFalse();
+    assertThat(connection.kubeadmConfig().peek()).isEmpty();
     assertThat(connection.kubeadmConfig().clusterConfiguration()).isEmpty();
     assertThatThrownBy(() -> connection.kubeadmConfig().update(c -> c.put("x", "y")))
         .hasMessageContaining("the control plane is not initialized");
@@ -46,6 +46,13 @@ class KubeadmConfigMapTest {
 
     assertThat(connection.kubeadmConfig().update(c -> c.put("kubernetesVersion", "v1.31.2")))
         .isFalse();
+  }
+
+  @Test
+  void anUnreadableConfigurationStillShowsTheInitialization() {
+    create("networking: [");
+
+    assertThat(connection.kubeadmConfig().peek().orElseThrow().isMissingNode()).isTrue();
   }
 
   private void create(String configuration) {

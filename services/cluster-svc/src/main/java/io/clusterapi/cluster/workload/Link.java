@@ -1,5 +1,7 @@
 package io.clusterapi.cluster.workload;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.cluster.planning.workload.KubeadmObservation;
 import io.clusterapi.cluster.planning.state.WorkloadWatchRequest;
 import io.clusterapi.cluster.planning.workload.LinkObservation;
 import io.clusterapi.cluster.planning.workload.NodesObservation;
@@ -44,6 +46,9 @@ final class Link {
   /** A watch that has failed this often in a row is worth a warning. */
   private static final int WATCH_FAILURES = 5;
 
+  /** In place of the number of control plane Nodes at the last read of kubeadm-config. */
+  private static final int UNREAD = -1;
+
   private final ClusterKey clusterKey;
   private final String clusterUid;
   private final String secretName;
@@ -66,6 +71,8 @@ final class Link {
   private final LinkBackoff backoff = new LinkBackoff();
   private boolean everConnected;
   private boolean kubeadmConfigPresent;
+  private int kubeadmConfigReadWith = UNREAD;
+  private KubeadmObservation network;
   private Instant lastSuccess;
   private long kubeconfigReadAt;
   private int kubeconfigHash;
@@ -272,6 +279,7 @@ final class Link {
       everConnected = true;
       backoff.reset();
       unansweredProbes = 0;
+      kubeadmConfigReadWith = UNREAD;
       lastSuccess = clock.instant();
       probes = createProbes(attempt);
       pings = new Pings(attempt::ping, pace.ping(), ticks, probes::probeNow);
@@ -281,28 +289,38 @@ final class Link {
       pulse.connect(attempt::readLeaseRenewal);
     }
     if (!known) {
-      checkKubeadmConfig(attempt);
+      checkKubeadmConfig(attempt, UNREAD);
     }
   }
 
-  private void checkKubeadmConfig(WorkloadConnection attempt) {
-    boolean present;
-    synchronized (this) {
-      present = kubeadmConfigPresent;
+  /** A change of kubeadm-config takes effect with a new control plane Node. */
+  private synchronized void checkKubeadmConfigIfDue(WorkloadConnection attempt) {
+    int count = nodes == null ? 0 : nodes.controlPlaneNodes();
+    if (count != kubeadmConfigReadWith) {
+      workers.execute(() -> checkKubeadmConfig(attempt, count));
     }
-    if (!present) {
-      try {
-        present = attempt.kubeadmConfig().exists();
-      } catch (WorkloadException e) {
-        LOG.debugf("kubeadm-config of %s cannot be read: %s", clusterKey, e.getMessage());
-      }
+  }
+
+  private void checkKubeadmConfig(WorkloadConnection attempt, int controlPlaneNodes) {
+    Optional<JsonNode> found = Optional.empty();
+    try {
+      found = attempt.kubeadmConfig().peek();
+    } catch (WorkloadException e) {
+      LOG.debugf("kubeadm-config of %s cannot be read: %s", clusterKey, e.getMessage());
     }
     synchronized (this) {
       if (closed || connection != attempt) {
         return;
       }
-      kubeadmConfigPresent |= present;
+      kubeadmConfigPresent |= found.isPresent();
+      kubeadmConfigReadWith = found.isPresent() ? controlPlaneNodes : UNREAD;
       report(true, "");
+      KubeadmObservation seen =
+          found.filter(one -> one.has("networking")).map(KubeadmObservation::of).orElse(network);
+      if (seen != null && !seen.equals(network)) {
+        network = seen;
+        observations.deliver(clusterKey, clusterUid, seen);
+      }
     }
   }
 
@@ -321,11 +339,9 @@ final class Link {
                 return;
               }
               lastSuccess = clock.instant();
-              if (!kubeadmConfigPresent) {
-                // No further Node event may come to trigger this check. The Nodes wait for their
-                // network plug-in, and its ClusterResourceSet waits for kubeadm-config.
-                workers.execute(() -> checkKubeadmConfig(attempt));
-              }
+              // No further Node event may come to trigger this check. The Nodes wait for their
+              // network plug-in, and its ClusterResourceSet waits for kubeadm-config.
+              checkKubeadmConfigIfDue(attempt);
             }
           }
 
@@ -441,10 +457,7 @@ final class Link {
     report(true, "");
     pings.setControlPlaneNodes(nodes.controlPlaneNodes());
     observations.deliver(clusterKey, clusterUid, news.get());
-    if (!kubeadmConfigPresent) {
-      WorkloadConnection attempt = connection;
-      workers.execute(() -> checkKubeadmConfig(attempt));
-    }
+    checkKubeadmConfigIfDue(connection);
   }
 
   /**

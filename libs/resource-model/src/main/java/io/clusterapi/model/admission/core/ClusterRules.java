@@ -45,6 +45,7 @@ public final class ClusterRules implements Rules {
           "spec", "topology, infrastructureRef or controlPlaneRef must be set, found none");
     }
     TopologyRules.validate(object, existing, problems);
+    existing.ifPresent(old -> RunningNetwork.of(old).checkEdit(object, old, problems));
     for (String range : new String[] {"pods", "services"}) {
       String path = "spec.clusterNetwork." + range + ".cidrBlocks";
       Cidrs.checkAll(Trees.at(object, path), path, problems);

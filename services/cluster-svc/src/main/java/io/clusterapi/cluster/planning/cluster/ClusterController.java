@@ -116,6 +116,7 @@ public final class ClusterController implements Controller<Cluster> {
     }
     memory = rollout.plan(memory);
     ClusterConditions.update(cluster, summary, deleting ? null : memory.topology(), plan);
+    NetworkCondition.update(cluster, summary, snapshot);
     ProgressConditions.update(cluster, summary, memory.topology(), snapshot.reportsProgress());
     if (snapshot.reportsProgress()) {
       Milestones.plan(cluster, summary, served, plan);

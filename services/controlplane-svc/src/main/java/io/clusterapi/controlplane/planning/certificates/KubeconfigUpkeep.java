@@ -26,8 +26,8 @@ import java.util.Optional;
 
 /**
  * Creates the administrator's kubeconfig when the endpoint is known. Renews it when less than half
- * of its certificate's year is left, and when the published endpoint or the authority changes. A
- * kubeconfig that the user supplied is never changed.
+ * of its certificate's year is left, and when the published endpoint or the authority changes. One
+ * that reaches no API server also follows the Cluster's endpoint. A kubeconfig that the user supplied is never changed.
  */
 public final class KubeconfigUpkeep {
   public static final String ISSUE = "issue-kubeconfig";
@@ -150,6 +150,9 @@ public final class KubeconfigUpkeep {
           && !published.get().equals(AdminKubeconfig.readServer(kubeconfig))) {
         return AT_ONCE;
       }
+      if (published.isEmpty() && !scope.connected() && namesOtherServer(kubeconfig, scope)) {
+        return AT_ONCE;
+      }
       if (mayFollowAuthority(scope) && !followsAuthority(scope.snapshot())) {
         return AT_ONCE;
       }
@@ -158,6 +161,17 @@ public final class KubeconfigUpkeep {
       // Our own kubeconfig is damaged.
       return AT_ONCE;
     }
+  }
+
+  /** With a server name, the address is a published endpoint or a tunnel of the user. */
+  private static boolean namesOtherServer(String kubeconfig, ControlPlaneScope scope) {
+    return AdminKubeconfig.readServerName(kubeconfig).isEmpty()
+        && scope
+            .cluster()
+            .endpoint()
+            .map(endpoint -> AdminKubeconfig.server(endpoint.getHost(), endpoint.getPort()))
+            .filter(server -> !server.equals(AdminKubeconfig.readServer(kubeconfig)))
+            .isPresent();
   }
 
   /** Whether the kubeconfig has the signer and the authorities of the cluster's Secret. */

@@ -1,0 +1,138 @@
+package io.clusterapi.model.admission.core;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.admission.Problems;
+import io.clusterapi.model.admission.Trees;
+import io.clusterapi.model.conditions.Conditions;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Compares a Cluster's spec with the network that {@code kubeadm init} has set up, and that no edit
+ * changes (ADR 0093).
+ *
+ * @param running the Cluster's {@code status.kubeadm}; while it is missing, nothing differs
+ */
+public record RunningNetwork(JsonNode running) {
+  private static final String ENDPOINT = "spec.controlPlaneEndpoint";
+
+  private record Setting(String field, String kubeadmField) {
+    String declaredIn(JsonNode cluster) {
+      JsonNode value = Trees.at(cluster, field);
+      return value.isArray()
+          ? value.valueStream().map(JsonNode::asText).collect(Collectors.joining(","))
+          : value.asText();
+    }
+  }
+
+  private static final List<Setting> SETTINGS =
+      List.of(
+          new Setting("spec.clusterNetwork.pods.cidrBlocks", "podSubnet"),
+          new Setting("spec.clusterNetwork.services.cidrBlocks", "serviceSubnet"),
+          new Setting("spec.clusterNetwork.serviceDomain", "dnsDomain"));
+
+  public static RunningNetwork of(JsonNode cluster) {
+    return new RunningNetwork(cluster.at("/status/kubeadm"));
+  }
+
+  /** One sentence for each field that differs. An omitted field declares nothing. */
+  public List<String> differences(JsonNode cluster) {
+    List<String> found = new ArrayList<>();
+    if (!serves(cluster)) {
+      found.add(describe(ENDPOINT, endpoint(cluster), endpointInUse()));
+    }
+    SETTINGS.forEach(setting -> findDifference(setting, cluster).ifPresent(found::add));
+    return found;
+  }
+
+  /** Rejects an endpoint that would cut the cluster off, and warns of other ineffective edits. */
+  void checkEdit(ObjectNode cluster, ObjectNode old, Problems problems) {
+    if (running.isMissingNode()) {
+      return;
+    }
+    String endpoint = endpoint(cluster);
+    // If the stored endpoint does not work, the edit may be its repair.
+    boolean works =
+        !endpoint(old).isEmpty()
+            && serves(old)
+            && !Conditions.isFalse(Conditions.read(old), "RemoteConnectionProbe");
+    if (works && !serves(cluster)) {
+      problems.invalid(
+          ENDPOINT,
+          endpoint,
+          ("the cluster uses %s, and new Machines could not join at another endpoint: keep it."
+                  + " To use another host, first add that host to apiServer.certSANs of the control"
+                  + " plane")
+              .formatted(endpointInUse()));
+    } else if (!endpoint.isEmpty()
+        && !endpoint.equals(endpoint(old))
+        && !endpoint.equalsIgnoreCase(endpointInUse())) {
+      problems.warn(
+          "%s: only new Machines and kubeconfigs use %s. The cluster itself keeps %s"
+              .formatted(ENDPOINT, endpoint, endpointInUse()));
+    }
+    for (Setting setting : SETTINGS) {
+      if (!setting.declaredIn(cluster).equals(setting.declaredIn(old))) {
+        findDifference(setting, cluster).ifPresent(problems::warn);
+      }
+    }
+  }
+
+  private Optional<String> findDifference(Setting setting, JsonNode cluster) {
+    String declared = setting.declaredIn(cluster);
+    String used = running.path(setting.kubeadmField()).asText();
+    return running.isMissingNode() || declared.isEmpty() || parts(declared).equals(parts(used))
+        ? Optional.empty()
+        : Optional.of(describe(setting.field(), declared, used.isEmpty() ? "none" : used));
+  }
+
+  private static List<String> parts(String list) {
+    return Arrays.stream(list.toLowerCase(Locale.ROOT).split(",")).map(String::strip).toList();
+  }
+
+  private static String describe(String field, String declared, String used) {
+    return "%s is %s, but the cluster uses %s and cannot change it: restore the earlier value"
+        .formatted(field, declared, used);
+  }
+
+  /** Whether the API server may answer at the Cluster's endpoint with a valid certificate. */
+  private boolean serves(JsonNode cluster) {
+    String endpoint = endpoint(cluster);
+    if (endpoint.isEmpty() || endpointInUse().isEmpty()) {
+      return true;
+    }
+    String host = hostOf(endpoint);
+    if (host.equalsIgnoreCase(hostOf(endpointInUse()))) {
+      return endpoint.equalsIgnoreCase(endpointInUse()) || !endpointInUse().matches(".*:\\d+");
+    }
+    String wildcard = host.replaceFirst("^[^.]*", "*");
+    return running
+        .path("certSANs")
+        .valueStream()
+        .map(JsonNode::asText)
+        .anyMatch(name -> name.equalsIgnoreCase(host) || name.equalsIgnoreCase(wildcard));
+  }
+
+  private String endpointInUse() {
+    return running.path("controlPlaneEndpoint").asText();
+  }
+
+  /** As kubeadm writes it; empty while the host or the port is missing. */
+  private static String endpoint(JsonNode cluster) {
+    String host = Trees.text(cluster, ENDPOINT + ".host");
+    int port = Trees.at(cluster, ENDPOINT + ".port").asInt();
+    if (host.isEmpty() || port == 0) {
+      return "";
+    }
+    return (host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host) + ":" + port;
+  }
+
+  private static String hostOf(String endpoint) {
+    return endpoint.replaceFirst(":\\d+$", "").replaceAll("[\\[\\]]", "");
+  }
+}
