@@ -1,5 +1,6 @@
 package io.clusterapi.model.admission.gate;
 
+import io.clusterapi.model.rollout.LateEdits;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Groups;
@@ -208,6 +209,7 @@ public final class Admission {
           : SupportedValues.narrow(refused, result, trial -> errorsOfRules(kind, trial, existing));
     }
     existing.ifPresent(old -> HeldEdits.warnings(result, old).forEach(problems::warn));
+    existing.ifPresent(old -> LateEdits.warnings(result, old).forEach(problems::warn));
     VersionWarnings.forObject(result, existing).ifPresent(problems::warn);
     return new Admitted(Mapper.ordered(result), problems.warnings());
   }

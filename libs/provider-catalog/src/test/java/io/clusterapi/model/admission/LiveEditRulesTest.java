@@ -1,0 +1,131 @@
+package io.clusterapi.model.admission;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.admission.core.RunningNetwork;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Edits that a running cluster cannot follow. */
+class LiveEditRulesTest {
+  private static final String ENDPOINT = "spec.controlPlaneEndpoint";
+  private static final String OWNER =
+      "[{apiVersion: cluster.x-k8s.io/v1beta2, kind: %s, name: c1, uid: u1}]";
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{host: other, port: 6443}", "{host: api, port: 443}"})
+  void anEndpointThatWouldCutTheClusterOffIsRejected(String endpoint) {
+    assertThatThrownBy(() -> edit(running(), ENDPOINT, endpoint))
+        .hasMessageContainingAll(ENDPOINT, "the cluster uses api:6443");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"alias", "eu.example.com", "fd00::1"})
+  void aHostInTheCertificateIsAcceptedWithAWarning(String host) {
+    assertThat(edit(running(), ENDPOINT, "{host: '" + host + "', port: 443}"))
+        .singleElement()
+        .asString()
+        .contains("only new Machines");
+  }
+
+  @Test
+  void aStoredWrongEndpointBlocksNeitherItsRevertNorOtherEdits() {
+    ObjectNode stored = Objects.with(running(), ENDPOINT + ".host", "wrong");
+
+    assertThat(RunningNetwork.of(stored).differences(stored)).hasSize(1);
+    assertThat(edit(stored, ENDPOINT + ".host", "api")).isEmpty();
+    assertThat(edit(stored, "spec.paused", "true")).isEmpty();
+  }
+
+  @Test
+  void theEndpointMayChangeUntilTheClusterRuns() {
+    assertThat(edit(Objects.with(running(), "status", null), ENDPOINT + ".host", "new")).isEmpty();
+  }
+
+  @Test
+  void aLostEndpointMayBeReplaced() {
+    ObjectNode lost =
+        Objects.with(
+            running(),
+            "status.conditions",
+            """
+            [{type: RemoteConnectionProbe, status: 'False', reason: ProbeFailed, message: '',
+              lastTransitionTime: '2027-01-04T09:00:00Z'}]""");
+
+    assertThat(edit(lost, ENDPOINT + ".host", "new")).hasSize(1);
+  }
+
+  @Test
+  void aManifestMayOmitWhatTheClusterUses() {
+    assertThat(edit(running(), ENDPOINT, null)).isEmpty();
+    assertThat(edit(running(), "spec.clusterNetwork", null)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "pods.cidrBlocks, [172.20.0.0/16], [192.168.0.0/16]",
+    "services.cidrBlocks, [172.21.0.0/16], [10.96.0.0/12]",
+    "serviceDomain, example.local, cluster.local"
+  })
+  void onlyANetworkSettingThatDiffersCausesAWarning(String field, String other, String used) {
+    String path = "spec.clusterNetwork." + field;
+
+    assertThat(edit(running(), path, other)).singleElement().asString().startsWith(path + " is ");
+    assertThat(edit(Objects.with(running(), path, other), path, used)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"KubeadmConfigTemplate, Cluster, 1", "KubeadmConfigTemplate, ClusterClass, 0"})
+  void anEditOfATemplateWarnsIfMachinesKeepTheOldOne(String kind, String owner, int warnings) {
+    ObjectNode template = Objects.with(kind, "metadata.ownerReferences", OWNER.formatted(owner));
+    ObjectNode stored = Objects.create(template).object();
+
+    assertThat(edit(stored, "spec.template.spec.preKubeadmCommands", "[date]")).hasSize(warnings);
+    assertThat(edit(stored, "metadata.labels", "{team: a}")).isEmpty();
+  }
+
+  @Test
+  void anEditOfInitConfigurationWarnsUnlessJoinConfigurationGetsItToo() {
+    String init = "spec.kubeadmConfigSpec.initConfiguration.patches.directory";
+    ObjectNode created = Objects.create(Objects.valid("KubeadmControlPlane")).object();
+    ObjectNode stored =
+        Objects.with(created, "status.initialization.controlPlaneInitialized", "true");
+    ObjectNode both =
+        Objects.with(Objects.with(stored, init, "/etc/a"), init.replace("init", "join"), "/etc/a");
+
+    assertThat(edit(created, init, "/etc/a")).isEmpty();
+    assertThat(edit(stored, init, "/etc/a")).singleElement().asString().contains("patches");
+    assertThat(Objects.update(stored, both).warnings()).isEmpty();
+  }
+
+  @Test
+  void onlyTheRemovalOfAnImageRepositoryWarns() {
+    String field = "spec.kubeadmConfigSpec.clusterConfiguration.imageRepository";
+    ObjectNode created =
+        Objects.create(Objects.with("KubeadmControlPlane", field, "a.example.com")).object();
+    ObjectNode stored =
+        Objects.with(created, "status.initialization.controlPlaneInitialized", "true");
+
+    assertThat(edit(stored, field, "registry.k8s.io")).isEmpty();
+    assertThat(edit(stored, field, null)).hasSize(1);
+  }
+
+  private static List<String> edit(ObjectNode stored, String path, String yaml) {
+    return Objects.update(stored, Objects.with(stored, path, yaml)).warnings();
+  }
+
+  private static ObjectNode running() {
+    ObjectNode cluster = Objects.with("Cluster", ENDPOINT, "{host: api, port: 6443}");
+    return Objects.with(
+        Objects.with(cluster, "spec.clusterNetwork", "{pods: {cidrBlocks: [192.168.0.0/16]}}"),
+        "status.kubeadm",
+        """
+        {controlPlaneEndpoint: 'api:6443', certSANs: [alias, '*.example.com', 'fd00::1'],
+         podSubnet: 192.168.0.0/16, serviceSubnet: 10.96.0.0/12, dnsDomain: cluster.local}""");
+  }
+}
