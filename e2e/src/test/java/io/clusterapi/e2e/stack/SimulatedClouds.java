@@ -48,6 +48,11 @@ public final class SimulatedClouds implements AutoCloseable {
     return JSON.readTree(send("GET", "/versions/" + endpoint, ""));
   }
 
+  /** Each live resource, with its {@code type} and the document that is {@code shown} for it. */
+  public JsonNode resources() throws IOException, InterruptedException {
+    return JSON.readTree(send("GET", "/resources", ""));
+  }
+
   /** One more fault for the calls that match, {@code *} for all of all clouds. */
   public ObjectNode rule(String action, String kind) {
     return rules.addObject().put("action", action).put("kind", kind);

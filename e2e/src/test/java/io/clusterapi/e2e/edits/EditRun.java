@@ -1,0 +1,236 @@
+package io.clusterapi.e2e.edits;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.ApiFailure;
+import io.clusterapi.e2e.stack.Stack;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+
+/**
+ * Edits and reverts fields on a ready cluster, one at a time, so that the rollout of one field
+ * never applies another. Then it creates clusters with the accepted edits, many at once, and
+ * expects the sum of their effects.
+ */
+final class EditRun {
+  enum Outcome {
+    /** No generated value is valid in a new object either. */
+    INVALID,
+    REJECTED,
+    /** The Cluster is not AsDeclared. */
+    REPORTED,
+    /** The API warns, and the manual lists the field. */
+    WARNED,
+    /** The manual says that only the edited object reports it. */
+    LISTED,
+    APPLIED,
+    /** Neither the edited cluster nor a new one differs, as for a timeout that never expires. */
+    NO_DIFFERENCE,
+    FAILED
+  }
+
+  record Result(Outcome outcome, String detail) {}
+
+  private static final int SHOWN = 8;
+
+  private final Subject subject;
+  private final ObjectNode declared;
+  private final LiveCluster live;
+  private final BiConsumer<String, Result> results;
+
+  /** The facts after each edit that still awaits its comparison. */
+  private final Map<Edit, Set<String>> accepted = new LinkedHashMap<>();
+
+  private final Set<String> incidental = new TreeSet<>();
+  private Set<String> original;
+  private boolean calibrated;
+
+  EditRun(Stack stack, Subject subject, BiConsumer<String, Result> results) {
+    this.subject = subject;
+    this.declared = subject.declared();
+    this.live = new LiveCluster(stack, subject);
+    this.results = results;
+  }
+
+  void play(Deque<String> fields) throws IOException, InterruptedException {
+    for (boolean intact = false; !fields.isEmpty(); ) {
+      if (!intact) {
+        createOriginal();
+      }
+      intact = editAndRevert(fields.remove(), fields.isEmpty());
+    }
+    List<List<Edit>> batches = new ArrayList<>();
+    for (Edit edit : accepted.keySet()) {
+      batches.stream()
+          .filter(batch -> fits(edit, batch))
+          .findFirst()
+          .ifPresentOrElse(
+              batch -> batch.add(edit), () -> batches.add(new ArrayList<>(List.of(edit))));
+    }
+    for (List<Edit> batch : batches) {
+      compare(batch);
+    }
+  }
+
+  /** Edits without an effect stay apart, so that none hides behind the equal effect of another. */
+  private boolean fits(Edit edit, List<Edit> batch) {
+    Edit first = batch.get(0);
+    ObjectNode all = edit.applyTo(applyAll(batch));
+    return isSilent(edit) == isSilent(first)
+        && isSmall(edit)
+        && isSmall(first)
+        && subject.isValid(all)
+        && batch.stream().allMatch(other -> other.applyTo(all).equals(all));
+  }
+
+  private boolean isSilent(Edit edit) {
+    return accepted.get(edit).equals(original);
+  }
+
+  /** An edit that removes many facts, such as another bootstrap format, changes other effects. */
+  private boolean isSmall(Edit edit) {
+    return original.stream().filter(fact -> !accepted.get(edit).contains(fact)).count() < SHOWN;
+  }
+
+  private ObjectNode applyAll(List<Edit> edits) {
+    ObjectNode all = declared;
+    for (Edit edit : edits) {
+      all = edit.applyTo(all);
+    }
+    return all;
+  }
+
+  /** Returns whether the cluster is as it was. */
+  private boolean editAndRevert(String field, boolean last) throws IOException, InterruptedException {
+    Optional<Edit> valid =
+        SchemaEdits.candidates(subject.kind(), declared, field)
+            .filter(edit -> subject.isValid(edit.applyTo(declared)))
+            .findFirst();
+    if (valid.isEmpty()) {
+      results.accept(field, new Result(Outcome.INVALID, ""));
+      return true;
+    }
+    Edit edit = valid.get();
+    ObjectNode before = live.stored();
+    List<String> warnings;
+    try {
+      warnings = live.write(edit.applyTo(before));
+    } catch (ApiFailure rejection) {
+      boolean named = rejection.code() < 500 && rejection.getMessage().contains("spec");
+      report(edit, named ? Outcome.REJECTED : Outcome.FAILED, rejection.getMessage());
+      return true;
+    }
+    boolean warned = !warnings.isEmpty() && FieldsPage.WARNED.lists(subject.kindName(), field);
+    if (warned && subject.kindName().endsWith("Template") && !last) {
+      // No Machine is created meanwhile, so the last field's comparison covers these too.
+      live.write(before);
+      report(edit, Outcome.WARNED, "");
+      return true;
+    }
+    boolean asDeclared = live.settle();
+    String reason = live.reason();
+    Set<String> edited = asDeclared && !warned ? live.facts() : Set.of();
+    boolean reversible = !FieldsPage.IRREVERSIBLE.lists(subject.kindName(), field);
+    Optional<String> problem = reversible ? revert(before) : Optional.empty();
+    if (problem.isPresent()) {
+      report(edit, Outcome.FAILED, problem.get());
+    } else if (!asDeclared) {
+      report(edit, Outcome.REPORTED, reason);
+    } else if (warned) {
+      report(edit, Outcome.WARNED, "");
+    } else if (FieldsPage.LOCAL.lists(subject.kindName(), field)) {
+      report(edit, Outcome.LISTED, "");
+    } else {
+      accepted.put(edit, edited);
+    }
+    return reversible && problem.isEmpty();
+  }
+
+  private Optional<String> revert(ObjectNode before) throws IOException, InterruptedException {
+    try {
+      live.write(before);
+    } catch (ApiFailure rejection) {
+      return Optional.of("the revert is rejected: " + rejection.getMessage());
+    }
+    if (!live.settle()) {
+      System.out.println(live.cluster().description());
+      return Optional.of("the revert does not converge");
+    }
+    return describe("after the revert", original, live.facts());
+  }
+
+  /** Splits the edits until each mismatch has one cause. */
+  private void compare(List<Edit> edits) throws IOException, InterruptedException {
+    Optional<String> problem = findMismatch(edits);
+    if (problem.isEmpty()) {
+      edits.forEach(
+          edit -> report(edit, isSilent(edit) ? Outcome.NO_DIFFERENCE : Outcome.APPLIED, ""));
+    } else if (edits.size() == 1) {
+      report(edits.get(0), Outcome.FAILED, problem.get());
+    } else {
+      compare(edits.subList(0, edits.size() / 2));
+      compare(edits.subList(edits.size() / 2, edits.size()));
+    }
+  }
+
+  private Optional<String> findMismatch(List<Edit> edits) throws IOException, InterruptedException {
+    Set<String> expected = new TreeSet<>(original);
+    for (Edit edit : edits) {
+      Set<String> edited = accepted.get(edit);
+      original.stream().filter(fact -> !edited.contains(fact)).forEach(expected::remove);
+      edited.stream().filter(fact -> !original.contains(fact)).forEach(expected::add);
+    }
+    ObjectNode all = applyAll(edits);
+    if (!subject.isValid(all) || !live.create(all)) {
+      return Optional.of("the edited cluster is AsDeclared, but a new one never is");
+    }
+    Set<String> created = live.facts();
+    if (!created.equals(expected) && !calibrated) {
+      calibrate();
+    }
+    return describe("a new cluster has - and the edited one has +", created, expected);
+  }
+
+  /** Finds what differs even between two clusters of one spec, such as the hosts of their VMs. */
+  private void calibrate() throws IOException, InterruptedException {
+    Set<String> first = original;
+    createOriginal();
+    RunningState.differences(first, original).forEach(line -> incidental.add(pathOf(line)));
+    original = first;
+    calibrated = true;
+    System.out.println("Not compared: " + incidental);
+  }
+
+  private void createOriginal() throws IOException, InterruptedException {
+    if (!live.create(declared)) {
+      throw new AssertionError("the cluster is not ready: " + live.cluster().description());
+    }
+    original = live.facts();
+  }
+
+  private static String pathOf(String difference) {
+    return difference.substring(2).split("=", 2)[0];
+  }
+
+  private Optional<String> describe(String title, Set<String> wanted, Set<String> found) {
+    List<String> lines = new ArrayList<>(RunningState.differences(wanted, found));
+    lines.removeIf(line -> incidental.contains(pathOf(line)));
+    if (lines.size() > 2 * SHOWN) {
+      lines.subList(SHOWN, lines.size() - SHOWN).clear();
+    }
+    return lines.isEmpty()
+        ? Optional.empty()
+        : Optional.of(title + ":\n    " + String.join("\n    ", lines));
+  }
+
+  private void report(Edit edit, Outcome outcome, String detail) {
+    results.accept(edit.field(), new Result(outcome, edit.delta() + " " + detail));
+  }
+}

@@ -1,0 +1,30 @@
+package io.clusterapi.e2e.edits;
+
+import io.clusterapi.e2e.stack.Settings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.regex.Pattern;
+
+/** The manual's tables of edits that behave in a special way. */
+enum FieldsPage {
+  WARNED("### Edits that cause a warning"),
+  LOCAL("### Edits that only their object reports"),
+  IRREVERSIBLE("### Edits that cannot be reverted");
+
+  private static final Pattern FIELD = Pattern.compile("`(\\w+ spec[\\w.]*)`");
+
+  private final String heading;
+
+  FieldsPage(String heading) {
+    this.heading = heading;
+  }
+
+  boolean lists(String kind, String field) throws IOException {
+    return Files.readAllLines(Settings.root().resolve("docs/guide/fields.md")).stream()
+        .dropWhile(line -> !line.equals(heading))
+        .skip(1)
+        .takeWhile(line -> !line.startsWith("#"))
+        .flatMap(line -> FIELD.matcher(line).results())
+        .anyMatch(listed -> (kind + " " + field + ".").startsWith(listed.group(1) + "."));
+  }
+}

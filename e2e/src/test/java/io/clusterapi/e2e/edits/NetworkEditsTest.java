@@ -1,0 +1,106 @@
+package io.clusterapi.e2e.edits;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.e2e.stack.Simulated;
+import io.clusterapi.e2e.stack.Stack;
+import io.clusterapi.e2e.stack.TestCluster;
+import io.clusterapi.local.Component;
+import io.clusterapi.model.conditions.Conditions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Edits of the endpoint and the ranges of a running Cluster, including those that 0.7 stored. */
+@Tag("ci")
+@Simulated
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class NetworkEditsTest {
+  private static final String OTHER_HOST = "127.77.0.99";
+  private static final String PATH =
+      "/apis/cluster.x-k8s.io/v1beta2/namespaces/live/clusters/live/status";
+
+  private final Stack stack;
+  private LiveCluster live;
+  private ObjectNode original;
+
+  NetworkEditsTest(Stack stack) {
+    this.stack = stack;
+  }
+
+  @BeforeAll
+  void create() throws InterruptedException {
+    Subject subject = new Subject("aws", "", "Cluster");
+    live = new LiveCluster(stack, subject);
+    assertThat(live.create(subject.declared())).isTrue();
+    original = live.stored();
+  }
+
+  @Test
+  void anEndpointThatTheCertificateLacksIsRejected() {
+    assertThatThrownBy(() -> live.write(withOtherHost()))
+        .hasMessageContainingAll("spec.controlPlaneEndpoint", OTHER_HOST, "certSANs");
+  }
+
+  @Test
+  void theRevertOfAStoredEndpointRepairsTheKubeconfig() throws Exception {
+    storeAsRelease07(withOtherHost());
+    assertThat(live.settle()).isFalse();
+    assertThat(live.reason()).isEqualTo("DeclaredValueDiffers");
+
+    TestCluster cluster = live.cluster();
+    stack.api().delete("v1", "Secret", Subject.NAME, "live-kubeconfig");
+    live.settle();
+    assertThat(cluster.kubeconfig()).contains(OTHER_HOST);
+
+    assertThat(live.write(original)).isEmpty();
+    assertThat(live.settle()).as(cluster::description).isTrue();
+    assertThat(cluster.kubeconfig()).doesNotContain(OTHER_HOST);
+  }
+
+  @Test
+  void changedRangesAreReportedWithoutBlockingAWait() throws Exception {
+    ObjectNode edited = original.deepCopy();
+    edited.withObject("/spec/clusterNetwork/pods").putArray("cidrBlocks").add("172.20.0.0/16");
+    assertThat(live.write(edited)).singleElement().asString().contains("172.20.0.0/16");
+    assertThat(live.settle()).isFalse();
+
+    storeAsRelease07(edited);
+    assertThat(live.settle()).isFalse();
+    var conditions = Conditions.read(live.stored());
+    assertThat(Conditions.reason(conditions, "Reconciling")).isEqualTo("DeclaredValueDiffers");
+    assertThat(Conditions.isFalse(conditions, "Reconciling")).isTrue();
+    assertThat(Conditions.isTrue(conditions, "Available")).isTrue();
+    assertThat(Conditions.has(conditions, "Stalled")).isFalse();
+
+    assertThat(live.write(original)).isEmpty();
+    assertThat(live.settle()).isTrue();
+  }
+
+  private ObjectNode withOtherHost() {
+    ObjectNode edited = original.deepCopy();
+    edited.withObject("/spec/controlPlaneEndpoint").put("host", OTHER_HOST);
+    return edited;
+  }
+
+  /** Stores the spec without status.kubeadm, and starts cluster-svc again, as an upgrade does. */
+  private void storeAsRelease07(ObjectNode cluster) throws Exception {
+    ObjectNode paused = live.stored();
+    paused.withObject("/spec").put("paused", true);
+    live.write(paused);
+    live.settle();
+    String patch = "{\"status\":{\"kubeadm\":null}}";
+    assertThat(stack.http().send("PATCH", PATH, "application/merge-patch+json", patch).code())
+        .isEqualTo(200);
+    paused = cluster.deepCopy();
+    paused.withObject("/spec").put("paused", true);
+    live.write(paused);
+    stack.local().stop(Component.CLUSTER);
+    stack.local().startService(Component.CLUSTER);
+    live.settle();
+    live.write(cluster);
+  }
+}
