@@ -108,7 +108,8 @@ final class EditRun {
   }
 
   /** Returns whether the cluster is as it was. */
-  private boolean editAndRevert(String field, boolean last) throws IOException, InterruptedException {
+  private boolean editAndRevert(String field, boolean last)
+      throws IOException, InterruptedException {
     Optional<Edit> valid =
         SchemaEdits.candidates(subject.kind(), declared, field)
             .filter(edit -> subject.isValid(edit.applyTo(declared)))

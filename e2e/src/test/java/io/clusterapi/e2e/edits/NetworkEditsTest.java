@@ -10,9 +10,9 @@ import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.local.Component;
 import io.clusterapi.model.conditions.Conditions;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
 /** Edits of the endpoint and the ranges of a running Cluster, including those that 0.7 stored. */
 @Tag("ci")

@@ -48,8 +48,8 @@ final class RunningState {
               "(\\p{XDigit}{2}:){5}\\p{XDigit}{2}",
               "\\b\\p{XDigit}{7,}\\b",
               "AIPA\\w+",
- "(?<=VersionNumber=)\\d+",
- "(?<=[-=])[bcdfghjklmnpqrstvwxz24-9]{5,}(?![a-z0-9])"));
+              "(?<=VersionNumber=)\\d+",
+              "(?<=[-=])[bcdfghjklmnpqrstvwxz24-9]{5,}(?![a-z0-9])"));
 
   /** Our annotations record history, such as revisions. */
   private static final Pattern HISTORY = Pattern.compile("x-k8s\\.io/|clusterapi\\.io/");

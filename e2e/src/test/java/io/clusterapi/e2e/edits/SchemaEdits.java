@@ -128,7 +128,8 @@ final class SchemaEdits {
             .propertyStream()
             .map(Map.Entry::getKey)
             .filter(other -> !plain.has(other) && !current.has(other))
-            .forEach(other -> found.add(plain.deepCopy().set(other, smallest(schema, path, other))));
+            .forEach(
+                other -> found.add(plain.deepCopy().set(other, smallest(schema, path, other))));
       }
     }
     return found;

@@ -12,7 +12,9 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** {@code GET /resources}: the ledger's live resources; those of AWS and Azure with their documents. */
+/**
+ * {@code GET /resources}: the ledger's live resources; those of AWS and Azure with their documents.
+ */
 public record ResourceReport(World world, Ledger ledger) implements CloudApi {
   /** A signed request is for a bucket of this name. */
   @Override

@@ -22,7 +22,6 @@ public final class Reconciling {
 
   public static final String DIFFERS = "DeclaredValueDiffers";
 
-
   private static final Set<String> KINDS =
       Set.of("Cluster", "KubeadmControlPlane", "MachineDeployment", "MachinePool");
   private static final String TOPOLOGY = "TopologyReconciled";

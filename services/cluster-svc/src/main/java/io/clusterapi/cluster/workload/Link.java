@@ -1,8 +1,8 @@
 package io.clusterapi.cluster.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.clusterapi.cluster.planning.workload.KubeadmObservation;
 import io.clusterapi.cluster.planning.state.WorkloadWatchRequest;
+import io.clusterapi.cluster.planning.workload.KubeadmObservation;
 import io.clusterapi.cluster.planning.workload.LinkObservation;
 import io.clusterapi.cluster.planning.workload.NodesObservation;
 import io.clusterapi.failure.ProductFault;

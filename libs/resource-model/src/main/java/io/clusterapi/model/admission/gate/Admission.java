@@ -1,6 +1,5 @@
 package io.clusterapi.model.admission.gate;
 
-import io.clusterapi.model.rollout.LateEdits;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Groups;
@@ -52,6 +51,7 @@ import io.clusterapi.model.admission.operations.SnapshotStoreRules;
 import io.clusterapi.model.admission.operations.UpgradeCheckRules;
 import io.clusterapi.model.pinned.VersionWarnings;
 import io.clusterapi.model.rollout.HeldEdits;
+import io.clusterapi.model.rollout.LateEdits;
 import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.model.schema.FieldValidation;
 import io.clusterapi.model.schema.UndecodableValues;

@@ -32,7 +32,8 @@ final class NetworkCondition {
       ObjectNode spec = declared.putObject("spec");
       spec.set("clusterNetwork", Mapper.json().valueToTree(cluster.getSpec().clusterNetwork));
       spec.set(
-          "controlPlaneEndpoint", Mapper.json().valueToTree(cluster.getSpec().controlPlaneEndpoint));
+          "controlPlaneEndpoint",
+          Mapper.json().valueToTree(cluster.getSpec().controlPlaneEndpoint));
       differences.addAll(
           new RunningNetwork(Mapper.valueToTree(status.kubeadm)).differences(declared));
     }
@@ -49,7 +50,10 @@ final class NetworkCondition {
             : Conditions.set(
                 status.conditions,
                 Conditions.of(
-                    Reconciling.NETWORK, false, Reconciling.DIFFERS, String.join("; ", differences)),
+                    Reconciling.NETWORK,
+                    false,
+                    Reconciling.DIFFERS,
+                    String.join("; ", differences)),
                 cluster.getMetadata().getGeneration(),
                 summary.now());
   }

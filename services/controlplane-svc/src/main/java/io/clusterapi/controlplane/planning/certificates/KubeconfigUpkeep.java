@@ -27,7 +27,8 @@ import java.util.Optional;
 /**
  * Creates the administrator's kubeconfig when the endpoint is known. Renews it when less than half
  * of its certificate's year is left, and when the published endpoint or the authority changes. One
- * that reaches no API server also follows the Cluster's endpoint. A kubeconfig that the user supplied is never changed.
+ * that reaches no API server also follows the Cluster's endpoint. A kubeconfig that the user
+ * supplied is never changed.
  */
 public final class KubeconfigUpkeep {
   public static final String ISSUE = "issue-kubeconfig";
