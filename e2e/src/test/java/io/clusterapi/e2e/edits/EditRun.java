@@ -28,7 +28,7 @@ final class EditRun {
     REPORTED,
     /** The API warns, and the manual lists the field. */
     WARNED,
-    /** The manual says that only the edited object reports it. */
+    /** The manual says that the Cluster does not report it. */
     LISTED,
     APPLIED,
     /** Neither the edited cluster nor a new one differs, as for a timeout that never expires. */

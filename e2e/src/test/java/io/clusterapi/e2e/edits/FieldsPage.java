@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /** The manual's tables of edits that behave in a special way. */
 enum FieldsPage {
   WARNED("### Edits that cause a warning"),
-  LOCAL("### Edits that only their object reports"),
+  LOCAL("### Edits that the Cluster does not report"),
   IRREVERSIBLE("### Edits that cannot be reverted");
 
   private static final Pattern FIELD = Pattern.compile("`(\\w+ spec[\\w.]*)`");

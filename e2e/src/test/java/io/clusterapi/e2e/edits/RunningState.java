@@ -54,6 +54,10 @@ final class RunningState {
   /** Our annotations record history, such as revisions. */
   private static final Pattern HISTORY = Pattern.compile("x-k8s\\.io/|clusterapi\\.io/");
 
+  /** kubeadm init writes them, an update omits them, and kubeadm join assumes them. */
+  private static final List<String> KUBEADM_DEFAULTS =
+      List.of("etcd:", "local:", "dataDir: /var/lib/etcd", "imageRepository: registry.k8s.io");
+
   private final Set<String> facts = new TreeSet<>();
   private final Map<String, Integer> counts = new HashMap<>();
 
@@ -69,6 +73,7 @@ final class RunningState {
     state.addWorkload(inside);
     // vCenter chooses the host, and its label may arrive a minute after the Machine is ready.
     state.facts.removeIf(fact -> fact.contains("esxi-host"));
+    KUBEADM_DEFAULTS.forEach(line -> state.facts.remove("kubeadm-config:" + line));
     return state.facts;
   }
 
