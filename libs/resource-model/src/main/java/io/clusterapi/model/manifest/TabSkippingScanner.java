@@ -32,7 +32,7 @@ final class TabSkippingScanner implements Scanner {
 
   TabSkippingScanner(String text, LoaderOptions options) {
     this.text = text;
-    this.reader = new StreamReader(text);
+    this.reader = new TextReader(text);
     this.scanner = new ScannerImpl(reader, options);
   }
 

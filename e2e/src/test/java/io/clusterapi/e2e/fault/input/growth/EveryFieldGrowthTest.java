@@ -57,12 +57,7 @@ class EveryFieldGrowthTest {
     for (int i = share; i < fields.size(); i += shares) {
       SchemaField field = fields.get(i);
       if (only.matcher(field.toString()).find()) {
-        // SnakeYAML takes seconds for one long word, whatever its field. StackGrowthTest sends
-        // some.
-        List<Verb> verbs =
-            Verb.of(field).stream()
-                .filter(verb -> verb != Verb.CREATE_FROM_YAML || !field.isString())
-                .toList();
+        List<Verb> verbs = Verb.of(field);
         int turn = i + Math.floorMod(seed, verbs.size());
         for (FilledField filled : FilledField.of(field)) {
           send(filled, verbs.get(turn++ % verbs.size()));
