@@ -4,8 +4,7 @@ import java.util.stream.IntStream;
 
 /**
  * The seeds for tests that play planners to a {@link FixedPoint}. The long lane plays 400 seeds. A
- * CI run plays a quarter, which changes with each turn. {@code -Dcapi.test.seeds=10000} plays
- * more.
+ * CI run plays a quarter, which changes with each turn. {@code -Dcapi.test.seeds=10000} plays more.
  */
 public final class Seeds {
   private static final int ALL = 400;
