@@ -27,6 +27,10 @@ public final class KubeadmConfigMap {
   private static final String NAME = "kubeadm-config";
   private static final String KEY = "ClusterConfiguration";
   private static final long MAX_BYTES = 8 << 20;
+
+  /** Many links read at once, and a tenant chooses the size. A larger ConfigMap is unreadable. */
+  private static final int MAX_PEEKED_BYTES = 128 << 10;
+
   private static final int CONFLICT_ATTEMPTS = 5;
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final ObjectMapper YAML =
@@ -52,7 +56,14 @@ public final class KubeadmConfigMap {
               "/api/v1/namespaces/kube-system/configmaps/" + NAME,
               MAX_BYTES,
               connection.settings().requestTimeout(),
-              answer::appendBuffer));
+              piece -> {
+                if (answer.length() <= MAX_PEEKED_BYTES) {
+                  answer.appendBuffer(piece);
+                }
+              }));
+      if (answer.length() > MAX_PEEKED_BYTES) {
+        return Optional.of(MissingNode.getInstance());
+      }
       JsonNode configMap = JSON.readTree(answer.toString());
       return Optional.of(YAML.readTree(configMap.path("data").path(KEY).asText()));
     } catch (JsonProcessingException unreadable) {

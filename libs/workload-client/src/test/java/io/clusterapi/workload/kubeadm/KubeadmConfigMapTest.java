@@ -55,6 +55,13 @@ class KubeadmConfigMapTest {
     assertThat(connection.kubeadmConfig().peek().orElseThrow().isMissingNode()).isTrue();
   }
 
+  @Test
+  void aHugeConfigurationIsNotParsed() {
+    create("clusterName: " + "a".repeat(200_000));
+
+    assertThat(connection.kubeadmConfig().peek().orElseThrow().isMissingNode()).isTrue();
+  }
+
   private void create(String configuration) {
     api.direct()
         .configMaps()
