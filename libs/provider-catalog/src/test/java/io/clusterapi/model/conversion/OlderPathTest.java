@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Refusals of v1beta1 objects name the fields as the user wrote them. */
 class OlderPathTest {
@@ -94,6 +95,16 @@ class OlderPathTest {
       }
     }
     assertThat(shown).as("fields of v1beta1 among %s", fields).isPositive();
+  }
+
+  /** A rule may name all items of a list, or an item by a key that the user has written. */
+  @ParameterizedTest
+  @ValueSource(strings = {"[]", "[].path", "[-1].path", "[99999999999].path", "[/a].path"})
+  void aPathThatNamesNoListItemStaysAsItIs(String item) {
+    String path = "spec.kubeadmConfigSpec.files" + item;
+
+    assertThat(Conversion.path(CONTROL_PLANE, "controlplane.cluster.x-k8s.io/v1beta1", path))
+        .isEqualTo(path);
   }
 
   @Test

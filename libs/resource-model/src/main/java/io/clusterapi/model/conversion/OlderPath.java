@@ -23,6 +23,7 @@ import java.util.regex.Pattern;
  */
 final class OlderPath {
   private static final Pattern SEGMENT = Pattern.compile("([^.\\[\\]]+)|\\[([^\\]]*)\\]");
+  private static final Pattern INDEX = Pattern.compile("[0-9]{1,8}");
   private static final String MARK = "~";
 
   private final ObjectNode stored;
@@ -170,9 +171,7 @@ final class OlderPath {
 
   private static JsonNode child(JsonNode node, String segment) {
     if (node instanceof ArrayNode list) {
-      return segment.chars().allMatch(Character::isDigit) && segment.length() < 9
-          ? list.get(Integer.parseInt(segment))
-          : null;
+      return INDEX.matcher(segment).matches() ? list.get(Integer.parseInt(segment)) : null;
     }
     return node == null ? null : node.get(segment);
   }
