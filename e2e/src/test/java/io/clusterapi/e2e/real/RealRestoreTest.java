@@ -11,7 +11,10 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One cluster of real nodes loses its control plane in two ways. Its store is a folder. */
+/**
+ * One cluster of real nodes loses its control plane in two ways, is recovered after its deletion,
+ * and takes a large snapshot. Each step starts where the one before has ended.
+ */
 @Tag("long")
 @Tag("real")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -24,6 +27,7 @@ class RealRestoreTest {
   @BeforeAll
   void createCluster() throws Exception {
     cluster = new RealCluster("real-restore-");
+    LargeSnapshotDrill.limitHeap(cluster);
     cluster.quickstart();
     cluster.awaitReady(1, 1);
     cluster.addFolderStore(folder);
@@ -54,5 +58,33 @@ class RealRestoreTest {
   @Order(3)
   void neitherTheSameRestoreNorADamagedSnapshotDeletesAnything() throws Exception {
     drill.repeatTheRestoreAndDamageTheSnapshot(folder);
+  }
+
+  @Test
+  @Order(4)
+  void aNewlyDeclaredClusterGetsTheDataAndTheKeysOfTheLostOne() throws Exception {
+    RecoveryDrill recovery = new RecoveryDrill(cluster, cluster.adminKubeconfig());
+
+    cluster.deleteAndCheck();
+    cluster.quickstart();
+    cluster.awaitReady(1, 1);
+    cluster.addFolderStore(folder);
+
+    recovery.importSnapshot(cluster);
+    recovery.restoreWithoutConsent(cluster, cluster.adminKubeconfig());
+    recovery.recover(
+        cluster,
+        cluster.adminKubeconfig(),
+        () -> {
+          cluster.fetchKubeconfig();
+          return cluster;
+        });
+  }
+
+  @Test
+  @Order(5)
+  void aGibibyteReachesS3WithinThePodsMemoryAndEtcdutlRestoresIt(@TempDir Path directory)
+      throws Exception {
+    new LargeSnapshotDrill(directory).run(cluster);
   }
 }

@@ -19,39 +19,38 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A snapshot that is larger than all the memory of controlplane-svc's Pod. */
-@Tag("long")
-@Tag("real")
-class RealLargeSnapshotTest {
+final class LargeSnapshotDrill {
   private static final int VALUE_BYTES = 1_500_000;
   private static final int VALUES = 720;
+  private static final String STORE = RealCluster.STORE + "-large";
 
-  @TempDir Path folder;
+  private final Path folder;
 
-  @Test
-  void aGibibyteReachesS3WithinThePodsMemoryAndEtcdutlRestoresIt() throws Exception {
-    try (RealCluster cluster = new RealCluster("real-snapshot-");
-        S3Server s3 = S3Server.start(folder.resolve("s3"), "127.0.0.1")) {
-      try {
-        long limit =
-            number(
-                Settings.root().resolve("deploy/kubernetes/services/pod/deployment.yaml"),
-                "limits:.*memory: (\\d+)Mi");
-        // The image gives half of the limit to the heap.
-        cluster.setVariable("CAPI_LOCAL_HEAP", String.valueOf(limit / 2));
-        cluster.quickstart("--worker-machine-count=0");
-        fillEtcd(cluster);
-        JsonNode status = takeWithin(limit, cluster, s3);
-        assertThat(status.path("sizeBytes").asLong()).isGreaterThan(1L << 30);
-        cluster.deleteAndCheck();
-        checkWithEtcdutl(status, s3);
-      } finally {
-        cluster.removeContainers();
-      }
+  LargeSnapshotDrill(Path folder) {
+    this.folder = folder;
+  }
+
+  /** Call this before the plane starts. The image gives half of the Pod's limit to the heap. */
+  static void limitHeap(RealCluster cluster) throws IOException {
+    cluster.setVariable("CAPI_LOCAL_HEAP", String.valueOf(readPodLimit() / 2));
+  }
+
+  private static long readPodLimit() throws IOException {
+    return number(
+        Settings.root().resolve("deploy/kubernetes/services/pod/deployment.yaml"),
+        "limits:.*memory: (\\d+)Mi");
+  }
+
+  /** Takes the snapshot, deletes the cluster, and reads the snapshot without it. */
+  void run(RealCluster cluster) throws Exception {
+    try (S3Server s3 = S3Server.start(folder.resolve("s3"), "127.0.0.1")) {
+      fillEtcd(cluster);
+      JsonNode status = takeWithin(readPodLimit(), cluster, s3);
+      assertThat(status.path("sizeBytes").asLong()).isGreaterThan(1L << 30);
+      cluster.deleteAndCheck();
+      checkWithEtcdutl(status, s3);
     }
   }
 
@@ -112,15 +111,16 @@ class RealLargeSnapshotTest {
     assertThat(number(process.resolve("cmdline"), "-Xmx(\\d+)m")).isEqualTo(limit / 2);
     long before = number(process.resolve("status"), "VmRSS:\\s+(\\d+)") >> 10;
 
-    RealCluster.apply(cluster.api(), s3.storeManifest(NAMESPACE, RealCluster.STORE));
+    RealCluster.apply(cluster.api(), s3.storeManifest(NAMESPACE, STORE));
     RealCluster.apply(
         cluster.api(),
         """
         apiVersion: operations.clusterapi.io/v1alpha1
         kind: EtcdSnapshot
         metadata: {name: large}
-        spec: {clusterName: demo, storeName: main}
-        """);
+        spec: {clusterName: demo, storeName: %s}
+        """
+            .formatted(STORE));
     cluster.until(
         "the snapshot has ended",
         () -> !service.isAlive() || status(cluster).path("phase").asText().matches("Ready|Failed"));
