@@ -101,6 +101,15 @@ final class RealCluster implements DrillSite, AutoCloseable {
     until("the cluster has a kubeconfig", () -> fetchKubeconfig() != null);
   }
 
+  /** Waits until another command has created a cluster, and takes that one as its own. */
+  void followTheOnlyCluster() {
+    until(
+        "a cluster is available",
+        () -> is(api.list(CORE, "Cluster", NAMESPACE).items().get(0), "Available"));
+    name = api.names(CORE, "Cluster", NAMESPACE).get(0);
+    fetchKubeconfig();
+  }
+
   /** The output of a command that must end with this exit code. */
   String clusterctl(int exitCode, String line) {
     return Commands.clusterctl(adminKubeconfig(), exitCode, line);

@@ -10,15 +10,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.clusterapi.clusterctl.Watch;
-import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.e2e.stack.Settings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.CopyOnWriteArraySet;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -28,15 +24,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** The life of one cluster of real nodes. Each step starts where the one before has ended. */
+/**
+ * One cluster of real nodes meets faults. Each step starts where the one before has ended. {@link
+ * RealQualificationTest} covers the upgrade.
+ */
 @Tag("long")
 @Tag("real")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RealStoryTest {
-  // The versions of deploy/node-image/versions.
+  // A version of deploy/node-image/versions.
   private static final String OLD = "v1.33.4";
-  private static final String NEW = "v1.34.3";
 
   /** Longer than the pause between two evictions. */
   private static final Duration HELD = Duration.ofSeconds(25);
@@ -44,6 +42,7 @@ class RealStoryTest {
   private static final Duration NOTICED = Settings.limit(Duration.ofSeconds(10));
 
   private RealCluster cluster;
+  private ClusterObserver observer;
   private JsonNode killed;
 
   @BeforeAll
@@ -51,6 +50,7 @@ class RealStoryTest {
     cluster = new RealCluster("real-story-");
     assertThat(cluster.quickstart("--kubernetes-version", OLD)).contains("Hello from Pod");
     cluster.awaitReady(1, 1);
+    observer = new ClusterObserver(cluster);
   }
 
   @AfterAll
@@ -72,7 +72,7 @@ class RealStoryTest {
         spec: {minAvailable: 1, selector: {matchLabels: {app: hello}}}
         """);
     String worker = name(cluster.workers().get(0));
-    keeping(
+    observer.keeping(
         "ControlPlaneAvailable",
         () -> {
           cluster.api().delete(CORE, "Machine", NAMESPACE, worker);
@@ -83,13 +83,13 @@ class RealStoryTest {
               .during(HELD)
               .atMost(RealCluster.PATIENCE)
               .pollInterval(Duration.ofSeconds(1))
-              .until(() -> nodesOfHello().equals(List.of(worker)));
+              .until(() -> observer.nodesOfHello().equals(List.of(worker)));
           cluster.workload().delete("policy/v1", "PodDisruptionBudget", NAMESPACE, "keep-hello");
           awaitReplaced(worker, 1);
         });
     cluster.until(
         "the Pod runs on the next worker",
-        () -> nodesOfHello().equals(List.of(name(cluster.workers().get(0)))));
+        () -> observer.nodesOfHello().equals(List.of(name(cluster.workers().get(0)))));
   }
 
   @Test
@@ -145,7 +145,7 @@ class RealStoryTest {
   void aKilledWorkerIsReplaced() {
     checkHealth("workers", "{matchLabels: {cluster.x-k8s.io/deployment-name: demo-md-0}}");
     JsonNode worker = cluster.workers().get(0);
-    keeping(
+    observer.keeping(
         "ControlPlaneAvailable",
         () -> {
           cluster.kill(worker);
@@ -156,7 +156,7 @@ class RealStoryTest {
   @Test
   @Order(4)
   void theControlPlaneGrowsToThree() {
-    keeping("Available", () -> scaleControlPlane(3));
+    observer.keeping("Available", () -> scaleControlPlane(3));
   }
 
   @Test
@@ -168,7 +168,7 @@ class RealStoryTest {
             .min(Comparator.comparing(one -> one.at("/metadata/creationTimestamp").asText()))
             .orElseThrow();
     String worker = name(cluster.workers().get(0));
-    keeping(
+    observer.keeping(
         "Available",
         () -> {
           cluster.kill(killed);
@@ -193,7 +193,7 @@ class RealStoryTest {
   @Test
   @Order(6)
   void aKilledControlPlaneNodeIsReplaced() {
-    keeping(
+    observer.keeping(
         "Available",
         () -> {
           checkHealth(
@@ -206,53 +206,13 @@ class RealStoryTest {
   @Test
   @Order(7)
   void theControlPlaneShrinksToOne() {
-    keeping("Available", () -> scaleControlPlane(1));
+    observer.keeping("Available", () -> scaleControlPlane(1));
   }
 
   @Test
   @Order(8)
-  void anUpgradeByOneMinorVersionReplacesEveryNode() {
-    keeping(
-        "Available",
-        () -> {
-          Commands.clusterctl(
-              cluster.adminKubeconfig(), 0, "upgrade cluster demo --yes --to " + NEW);
-          cluster.awaitReady(1, 1);
-        });
-    assertThat(cluster.nodes())
-        .extracting(node -> node.at("/status/nodeInfo/kubeletVersion").asText())
-        .containsExactly(NEW, NEW);
-    cluster.until("the Pod runs again", () -> nodesOfHello().size() == 1);
-  }
-
-  @Test
-  @Order(9)
   void theDeletionLeavesNothing() {
     cluster.deleteAndCheck();
-  }
-
-  /**
-   * Makes a change, and checks that a condition of the Cluster is True in every state meanwhile.
-   */
-  private void keeping(String type, Runnable change) {
-    Set<String> lapses = new CopyOnWriteArraySet<>();
-    try (Watch states =
-        cluster
-            .api()
-            .watch(
-                CORE,
-                "Cluster",
-                NAMESPACE,
-                "",
-                () -> {},
-                event -> {
-                  if (!is(event.object(), type)) {
-                    lapses.add(condition(event.object(), type).toString());
-                  }
-                })) {
-      change.run();
-    }
-    assertThat(lapses).as("states in which %s was not True", type).isEmpty();
   }
 
   private void scaleControlPlane(int replicas) {
@@ -285,14 +245,6 @@ class RealStoryTest {
         machine + " is gone",
         () -> cluster.api().get(CORE, "Machine", NAMESPACE, machine).isEmpty());
     cluster.awaitReady(controlPlane, 1);
-  }
-
-  /** The Nodes of the quick start's ready Pods. */
-  private List<String> nodesOfHello() {
-    return cluster.workload().list("v1", "Pod", NAMESPACE, "app=hello").items().stream()
-        .filter(pod -> is(pod, "Ready"))
-        .map(pod -> pod.at("/spec/nodeName").asText())
-        .toList();
   }
 
   private static String message(JsonNode object, String type) {
