@@ -3,6 +3,7 @@ package io.clusterapi.benchmarks;
 import io.clusterapi.benchmarks.clusters.ClusterBatch;
 import io.clusterapi.benchmarks.clusters.ClusterBatch.Shape;
 import io.clusterapi.benchmarks.clusters.Fleet;
+import io.clusterapi.benchmarks.copies.Copies;
 import io.clusterapi.benchmarks.copies.ListedClusters;
 import io.clusterapi.benchmarks.http.ListLoad;
 import io.clusterapi.benchmarks.http.ListLoad.Form;
@@ -17,8 +18,10 @@ import io.clusterapi.benchmarks.stack.BenchStack;
 import io.clusterapi.benchmarks.stack.LaunchedStack;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.local.Component;
+import io.clusterapi.local.StateFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,7 +64,7 @@ final class CompareBenchmark extends Benchmark {
       names = "--fleet",
       paramLabel = "CLUSTERS",
       description =
-          "Measure only idle CPU and live objects, with this many clusters. The other build creates them, with ECDSA keys and no workers.")
+          "Measure only idle CPU, idle writes and live objects, with this many clusters. They are copies of one that the other build creates, with ECDSA keys and no workers.")
   private int fleet;
 
   @Option(names = "--idle", description = "Measure only the start and the idle memory.")
@@ -74,8 +77,16 @@ final class CompareBenchmark extends Benchmark {
 
   @Mixin private Settling settling = new Settling();
 
-  /** A figure of one build. */
-  private record Cost(String name, String unit, double value) {}
+  /**
+   * A figure of one build.
+   *
+   * @param avoidable whether its target is zero, so that it has no ratio
+   */
+  private record Cost(String name, String unit, double value, boolean avoidable) {
+    Cost(String name, String unit, double value) {
+      this(name, unit, value, false);
+    }
+  }
 
   @Override
   String name() {
@@ -121,8 +132,12 @@ final class CompareBenchmark extends Benchmark {
         Cost cost = ours.get(i);
         double before = theirs.get(i).value();
         figures.add(cost.name() + ", the other build", cost.unit(), before);
-        figures.add(cost.name() + ", this build", cost.unit(), cost.value());
-        figures.add(cost.name() + ", ratio", "", cost.value() / before, WANTED_RATIO);
+        if (cost.avoidable()) {
+          figures.add(cost.name() + ", this build", cost.unit(), cost.value(), 0);
+        } else {
+          figures.add(cost.name() + ", this build", cost.unit(), cost.value());
+          figures.add(cost.name() + ", ratio", "", cost.value() / before, WANTED_RATIO);
+        }
       }
     }
     return List.of(
@@ -249,7 +264,12 @@ final class CompareBenchmark extends Benchmark {
     try (LaunchedStack launched = new LaunchedStack(checkout, fleet, Optional.of(state))) {
       launched.build();
       launched.start();
-      if (growFleet(launched)) {
+      if (growFleet(launched, 1)) {
+        launched.stop();
+        Copies.fill(new StateFolder(state), Math.min(fleet, Copies.MOST));
+        launched.start();
+      }
+      if (growFleet(launched, fleet)) {
         launched.stop();
         launched.start();
       }
@@ -257,6 +277,9 @@ final class CompareBenchmark extends Benchmark {
           StackProbe probe = new StackProbe(stack)) {
         RestartBenchmark.awaitAllCaughtUp(stack, probe, System.nanoTime());
         Map<String, Double> cpu = measureRest(probe, fleet);
+        Reading before = probe.read();
+        Thread.sleep(rest * 1000L);
+        Reading idle = probe.read().since(before);
         plots.add(Plots.bars("CPU at rest in " + build, "% of a core", cpu));
         Map<String, Double> live = probe.memory().live();
         plots.add(Plots.bars("live objects in " + build, "MB", Plots.each(live, MEGABYTE)));
@@ -264,16 +287,23 @@ final class CompareBenchmark extends Benchmark {
         double simulator = cpu.get(Component.SIMULATOR.id());
         return List.of(
             new Cost("CPU at rest without the simulator", "% of a core", sum(cpu) - simulator),
-            new Cost("live objects of the services", "MB", sum(live) / MEGABYTE));
+            new Cost("live objects of the services", "MB", sum(live) / MEGABYTE),
+            new Cost("journal rows at rest", "", idle.journalRows(), true),
+            new Cost("Kafka records at rest", "", idle.allRecords(), true));
       }
     }
   }
 
   /** Returns whether clusters were missing. */
-  private boolean growFleet(LaunchedStack launched) {
-    try (BenchStack stack = launched.open()) {
+  private static boolean growFleet(LaunchedStack launched, int size) throws SQLException {
+    try (BenchStack stack = launched.open();
+        StackProbe probe = new StackProbe(stack)) {
       Fleet clusters = new Fleet(stack.api(), Fleet::smallest);
-      return !clusters.growTo(fleet, PATIENCE.multipliedBy(3)).ready().isEmpty();
+      boolean grown = !clusters.growTo(size, PATIENCE.multipliedBy(3)).ready().isEmpty();
+      if (grown) {
+        probe.awaitQuiet(PATIENCE);
+      }
+      return grown;
     }
   }
 
