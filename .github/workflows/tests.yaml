@@ -58,7 +58,7 @@ jobs:
         CAPI_TEST_TURN: ${{ github.run_number }}
         CAPI_TEST_SINCE: ${{ github.event.pull_request.base.sha || github.event.before }}
     - if: failure()
-      uses: actions/upload-artifact@v5
+      uses: actions/upload-artifact@v6
       with:
         name: test-reports
         path: target/lanes
