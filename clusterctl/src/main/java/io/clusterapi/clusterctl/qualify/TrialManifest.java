@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
-import io.clusterapi.clusterctl.progress.MachineGroup;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.ManifestObject;
 import io.clusterapi.model.manifest.Manifests;
+import io.clusterapi.model.move.MovingObjects;
 import io.clusterapi.model.redaction.FieldRedaction;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ public record TrialManifest(String namespace, String name, List<ObjectNode> obje
             namespace,
             name,
             Manifests.read(yaml, Limits.DEFAULT).stream().map(ManifestObject::tree).toList());
-    if (!manifest.ofKind("Cluster").map(MachineGroup::nameOf).toList().equals(List.of(name))) {
+    if (!manifest.ofKind("Cluster").map(MovingObjects::name).toList().equals(List.of(name))) {
       throw new Failure(
           "The template must have exactly one Cluster, named ${CLUSTER_NAME}.",
           "Correct the file of --from.");
@@ -140,7 +140,7 @@ public record TrialManifest(String namespace, String name, List<ObjectNode> obje
             object.path("apiVersion").asText(),
             object.path("kind").asText(),
             object.at("/metadata/namespace").asText(),
-            MachineGroup.nameOf(object));
+            MovingObjects.name(object));
       }
     }
   }
@@ -170,11 +170,11 @@ public record TrialManifest(String namespace, String name, List<ObjectNode> obje
         object.path("apiVersion").asText(),
         object.path("kind").asText(),
         object.at("/metadata/namespace").asText(),
-        MachineGroup.nameOf(object));
+        MovingObjects.name(object));
   }
 
   private static String title(JsonNode object) {
-    return object.path("kind").asText() + " " + MachineGroup.nameOf(object);
+    return object.path("kind").asText() + " " + MovingObjects.name(object);
   }
 
   /** Omits the objects, which may be Secrets. */
