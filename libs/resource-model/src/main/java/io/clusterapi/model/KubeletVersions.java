@@ -6,6 +6,9 @@ import org.semver4j.Semver;
 
 /** Compares the version that a kubelet reports with the declared one. */
 public final class KubeletVersions {
+  /** How many minor versions a kubelet may be behind its API server. */
+  public static final int MAX_SKEW = 3;
+
   private static final Pattern MINOR = Pattern.compile("(v\\d+\\.\\d+\\.)\\d+-.*");
 
   /** A vendor's build of a release. A pre-release is another version. */

@@ -2,6 +2,7 @@ package io.clusterapi.topology.extension;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.KubeletVersions;
 import io.clusterapi.model.core.ClusterClassSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,7 @@ import org.semver4j.Semver;
  */
 public record UpgradeRoute(List<String> controlPlane, List<String> workers) {
   /** How many minor versions a kubelet may be behind its API server. */
-  public static final int MAX_SKEW = 3;
+  public static final int MAX_SKEW = KubeletVersions.MAX_SKEW;
 
   private static final int MAX_STEPS = 100;
   private static final String FROM_CONTROL_PLANE = "fromControlPlaneKubernetesVersion";

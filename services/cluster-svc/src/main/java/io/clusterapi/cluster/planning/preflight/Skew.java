@@ -1,9 +1,9 @@
 package io.clusterapi.cluster.planning.preflight;
 
+import io.clusterapi.model.KubeletVersions;
 import io.clusterapi.model.ManagedService;
 import io.clusterapi.model.operations.UpgradeFinding;
 import io.clusterapi.model.operations.UpgradeRisk;
-import io.clusterapi.topology.extension.UpgradeRoute;
 import io.clusterapi.workload.survey.Survey;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +25,7 @@ public final class Skew {
       List<UpgradeStep> steps,
       List<Survey.Kubelet> kubelets) {
     UpgradeStep last = steps.get(steps.size() - 1);
-    int allowed = service.map(ManagedService::maxSkew).orElse(UpgradeRoute.MAX_SKEW);
+    int allowed = service.map(ManagedService::maxSkew).orElse(KubeletVersions.MAX_SKEW);
     // The cloud may have upgraded the cluster beyond its declared versions.
     boolean mayBeAhead = service.filter(ManagedService::takesPatch).isPresent();
     List<String> route =

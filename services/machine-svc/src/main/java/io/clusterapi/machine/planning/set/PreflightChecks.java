@@ -39,8 +39,6 @@ import org.semver4j.Semver;
  * plane is done.
  */
 public final class PreflightChecks {
-  private static final int MAX_KUBELET_SKEW = 3;
-
   private enum Check {
     ControlPlaneIsStable,
     KubernetesVersionSkew,
@@ -182,7 +180,7 @@ public final class PreflightChecks {
   /** Kubernetes supports no kubelet that is newer than its API server, or much older. */
   private static Optional<String> kubeletSkew(MachineSet set, ControlPlaneDesired controlPlane) {
     return minorsBehind(set, controlPlane)
-        .filter(behind -> behind < 0 || behind > MAX_KUBELET_SKEW)
+        .filter(behind -> behind < 0 || behind > KubeletVersions.MAX_SKEW)
         .map(
             behind ->
                 "version %s is %s the control plane's version %s"

@@ -3,6 +3,7 @@ package io.clusterapi.model.infrastructure.aws.descriptor;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
+import io.clusterapi.model.KubeletVersions;
 import io.clusterapi.model.ManagedService;
 import io.clusterapi.model.ProviderCredentials;
 import io.clusterapi.model.ProviderDescriptor;
@@ -55,7 +56,12 @@ public final class AwsDescriptor
   public List<ManagedService> managedServices() {
     return List.of(
         new ManagedService(
-            "EKS", "AWSManagedControlPlane", false, 3, List.of(), List.of("AWSFargateProfile")));
+            "EKS",
+            "AWSManagedControlPlane",
+            false,
+            KubeletVersions.MAX_SKEW,
+            List.of(),
+            List.of("AWSFargateProfile")));
   }
 
   @Override
