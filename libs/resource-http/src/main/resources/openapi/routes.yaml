@@ -8,6 +8,8 @@ routes:
 - {id: createClusterctlPlan, route: "POST /apis/clusterctl.cluster.x-k8s.io/v1alpha3/namespaces/{namespace}/plans", body: PlanRequest, answer: Plan}
 - {id: createCheck, route: "POST /apis/clusterctl.cluster.x-k8s.io/v1alpha3/namespaces/{namespace}/checks", body: CheckRequest, answer: CheckReport}
 - {id: findWait, route: "POST /apis/clusterctl.cluster.x-k8s.io/v1alpha3/namespaces/{namespace}/waits", body: WaitRequest, answer: Wait}
+- {id: findRollouts, route: POST /apis/clusterctl.cluster.x-k8s.io/v1alpha3/rollouts, body: RolloutRequest, answer: RolloutStates}
+- {id: planUpgrade, route: "POST /apis/clusterctl.cluster.x-k8s.io/v1alpha3/namespaces/{namespace}/upgrades", body: UpgradeRequest, answer: UpgradeAnswer}
 - {id: readOrSetFeatureLevel, route: POST /apis/clusterctl.cluster.x-k8s.io/v1alpha3/featurelevels, body: FeatureLevelRequest, answer: FeatureLevels}
 - {id: getBackupStatus, route: GET /apis/clusterctl.cluster.x-k8s.io/v1alpha3/backupstatus, answer: BackupStatus}
 - {id: readOrStartKafkaRecovery, route: POST /apis/clusterctl.cluster.x-k8s.io/v1alpha3/kafkarecoveries, body: KafkaRecoveryRequest, answer: KafkaRecovery}

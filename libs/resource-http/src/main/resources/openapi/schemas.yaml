@@ -158,12 +158,49 @@ io.clusterapi:
   WaitRequest:
     description: For a request about a past time, the response includes that time and the objects as they were then.
     required: [cluster]
-    properties: {cluster: string, at: time, objects: {type: array, maxItems: 500, items: AnyObject}}
+    properties: {cluster: string, rollout: boolean, at: time, objects: {type: array, maxItems: 500, items: AnyObject}}
   Wait:
     description: What a cluster is waiting for. It is empty if the Cluster does not exist. The effect of a step is Look, Fix or Destroy.
     properties: {cause: string, need: string, text: string, detail: string, object: string, since: time,
                  deadline: time, overdue: boolean, responsible: string,
-                 next: [{properties: {text: string, command: string, effect: string}}], hold: Wait, unread: [string]}
+                 next: [{properties: {text: string, command: string, effect: string}}], hold: Wait, unread: [string], rollout: RolloutStates}
+
+  RolloutRequest:
+    description: At most 500 names in all, each as NAMESPACE/NAME.
+    properties: {clusters: [string], policies: [string]}
+  RolloutStates:
+    description: Where Clusters and RolloutPolicies stand, by NAMESPACE/NAME. Objects that do not exist, or that the user may not read, are omitted.
+    required: [clusters, policies]
+    properties:
+      clusters:
+        additionalProperties:
+          properties:
+            standing: {properties: {cluster: string, policy: string, stage: string, state: string, change: string, machines: integer,
+                                    version: string, message: string, rotating: boolean, deferred: string}}
+            waiting: {properties: {reason: string, message: string, until: time}}
+            unfinished: boolean
+      policies:
+        additionalProperties:
+          properties:
+            summary: {properties: {name: string, state: string, reason: string, message: string, stages: [AnyObject], warning: string}}
+            marks: Texts
+
+  UpgradeRequest:
+    description: The keys of images are VERSION or GROUP:VERSION. With commandLine, messages name the flags of clusterctl.
+    required: [cluster, to]
+    properties: {cluster: string, to: string, via: [string], images: Texts, commandLine: boolean}
+  UpgradeAnswer:
+    description: A rejection, or the plan of an upgrade with the writes that can be sent at once. Nothing is stored.
+    properties:
+      rejection: {properties: {field: string, message: string, fix: string}}
+      plan:
+        properties:
+          to: string
+          stages: [{properties: {version: string, variables: Texts, rollouts: [UpgradeRollout]}}]
+          notes: [string]
+      next: {properties: {version: string, changes: [AnyObject], complete: boolean, waitsFor: string}}
+  UpgradeRollout:
+    properties: {kind: string, name: string, ofTopology: boolean, work: string, image: {properties: {path: string, value: string}}, addOns: [string]}
 
   SafetyRequest: {description: "Without namespaces, the report covers all.", properties: {namespaces: [string]}}
   SafetyReport:

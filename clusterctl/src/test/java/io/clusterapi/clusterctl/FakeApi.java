@@ -30,6 +30,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * A Kubernetes API in memory with the features that the client uses. It listens on a free loopback
@@ -86,6 +87,9 @@ public final class FakeApi implements AutoCloseable {
 
   /** The requests, as method and path, that get 403. */
   public volatile Predicate<String> forbidden = request -> false;
+
+  /** The gateway's routes "rollouts" and "upgrades". Without an entry, it is of release 0.7. */
+  public final Map<String, UnaryOperator<JsonNode>> routes = new ConcurrentHashMap<>();
 
   public volatile String gitVersion = "v1.35.0";
 
@@ -241,6 +245,13 @@ public final class FakeApi implements AutoCloseable {
       } else if (path.equals(Features.PATH)) {
         level = JSON.readTree(exchange.getRequestBody()).path("level").asInt(level);
         answer(exchange, 200, JSON.createObjectNode().put("level", level));
+      } else if (path.matches("/apis/clusterctl.*/(rollouts|upgrades)")) {
+        UnaryOperator<JsonNode> route = routes.get(path.replaceAll(".*/", ""));
+        JsonNode body = JSON.readTree(exchange.getRequestBody());
+        answer(
+            exchange,
+            route == null ? 404 : 200,
+            route == null ? status("NotFound", "not found") : route.apply(body));
       } else if (path.matches(".*/pods/[^/]+/log")) {
         answer(exchange, 200, logs.getOrDefault(path.replaceAll(".*/pods/|/log$", ""), ""));
       } else if (next != null) {

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
-import io.clusterapi.clusterctl.progress.MachineGroup;
-import io.clusterapi.clusterctl.progress.StatusConditions;
+import io.clusterapi.topology.upgrade.MachineGroup;
+import io.clusterapi.topology.upgrade.RolloutState;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,17 +22,6 @@ final class AddOns {
   private static final Set<String> STARTING = Set.of("ContainerCreating", "PodInitializing");
 
   private AddOns() {}
-
-  static String names(JsonNode controlPlane) {
-    List<String> names =
-        Stream.of(PROXY, DNS).filter(name -> isManaged(controlPlane, name)).toList();
-    return names.isEmpty() ? "none" : String.join(", ", names);
-  }
-
-  /** Why the control plane could not update them. */
-  static Optional<String> problem(JsonNode controlPlane) {
-    return StatusConditions.problem(controlPlane, "AddOnsUpToDate");
-  }
 
   /** Names an add-on that is not up to date in the workload cluster. A cluster may lack either. */
   static Optional<String> pending(ApiClient workload, JsonNode controlPlane, String version) {
@@ -121,14 +110,8 @@ final class AddOns {
 
   private static Optional<ObjectNode> read(
       ApiClient workload, JsonNode controlPlane, String kind, String name) {
-    return isManaged(controlPlane, name)
+    return RolloutState.addOns(controlPlane).contains(name)
         ? workload.get("apps/v1", kind, "kube-system", name)
         : Optional.empty();
-  }
-
-  private static boolean isManaged(JsonNode controlPlane, String name) {
-    return !controlPlane
-        .at("/metadata/annotations")
-        .has("controlplane.cluster.x-k8s.io/skip-" + name);
   }
 }

@@ -4,10 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.OperationObjects;
-import io.clusterapi.clusterctl.clusterupgrade.UpgradePlan.Rollout;
-import io.clusterapi.clusterctl.clusterupgrade.UpgradePlan.Stage;
-import io.clusterapi.clusterctl.progress.MachineGroup;
 import io.clusterapi.model.operations.EtcdSnapshot;
+import io.clusterapi.topology.upgrade.MachineGroup;
+import io.clusterapi.topology.upgrade.UpgradeFacts;
+import io.clusterapi.topology.upgrade.UpgradePlan.Rollout;
+import io.clusterapi.topology.upgrade.UpgradePlan.Stage;
+import io.clusterapi.topology.upgrade.UpgradePlanning;
+import io.clusterapi.topology.upgrade.UpgradeRequest;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -33,21 +36,11 @@ public final class UndoPlan {
       UpgradeFacts facts, List<ObjectNode> snapshots, boolean begun, Map<String, String> images) {
     this.facts = facts;
     this.candidates = snapshots;
-    Refusals.checkUndo(facts);
+    UpgradePlanning.checkUndo(facts);
     this.snapshot =
         begun && !snapshots.isEmpty() ? snapshots.get(0) : chooseSnapshot(facts, snapshots);
-    UpgradeRequest request = UpgradeRequest.of(versionOf(snapshot), List.of(), images);
-    UpgradePlan.requireListed(facts, request.to());
-    ImageChoice choice = new ImageChoice(facts, request);
-    choice.check();
-    List<MachineGroup> newer =
-        facts.groups().stream()
-            .filter(
-                group ->
-                    group.isControlPlane()
-                        || !UpgradeRequest.isNewer(request.to(), group.version()))
-            .toList();
-    this.stage = Stage.of(newer, facts.declared(), request.to(), choice);
+    this.stage =
+        UpgradePlanning.planUndo(facts, UpgradeRequest.of(versionOf(snapshot), List.of(), images));
   }
 
   private static ObjectNode chooseSnapshot(UpgradeFacts facts, List<ObjectNode> snapshots) {
@@ -118,15 +111,14 @@ public final class UndoPlan {
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
     for (Rollout rollout : stage.rollouts()) {
-      MachineGroup group = rollout.group();
       lines.add(
           "  %s: %s"
               .formatted(
-                  group.id(),
-                  group.isControlPlane()
+                  rollout.id(),
+                  rollout.targetsControlPlane()
                       ? "delete all Machines, and restore the snapshot on " + version()
                       : "replace the Machines that are newer than " + version()));
-      rollout.image().ifPresent(image -> lines.add("    image " + image.value()));
+      rollout.findImage().ifPresent(image -> lines.add("    image " + image.value()));
     }
     return lines;
   }
@@ -148,7 +140,7 @@ public final class UndoPlan {
                   edits.add(cluster + ": the variable with the image " + from + ": " + to));
     }
     for (Rollout rollout : stage.rollouts()) {
-      Optional<MachineGroup> found = MachineGroup.find(now.objects(), rollout.group().id());
+      Optional<MachineGroup> found = MachineGroup.find(now.objects(), rollout.id());
       found.filter(group -> !group.isOfTopology()).ifPresent(group -> add(group, rollout, edits));
     }
     return edits;
@@ -159,7 +151,7 @@ public final class UndoPlan {
     edits.add("  %s: %s: %s".formatted(group.id(), field, version()));
     JsonNode template = group.templateReference();
     rollout
-        .image()
+        .findImage()
         .ifPresent(
             image ->
                 edits.add(

@@ -2,12 +2,16 @@ package io.clusterapi.clusterctl.clusterupgrade;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.Failure;
-import io.clusterapi.clusterctl.clusterupgrade.UpgradePlan.Rollout;
-import io.clusterapi.clusterctl.clusterupgrade.UpgradePlan.Stage;
 import io.clusterapi.clusterctl.progress.ClusterFollower;
-import io.clusterapi.clusterctl.progress.MachineGroup;
 import io.clusterapi.clusterctl.tree.ClusterObjects;
 import io.clusterapi.topology.plan.TopologyLabels;
+import io.clusterapi.topology.upgrade.ClusterGroups;
+import io.clusterapi.topology.upgrade.MachineGroup;
+import io.clusterapi.topology.upgrade.PinnedImage;
+import io.clusterapi.topology.upgrade.UpgradeEdits;
+import io.clusterapi.topology.upgrade.UpgradeFacts;
+import io.clusterapi.topology.upgrade.UpgradePlan.Rollout;
+import io.clusterapi.topology.upgrade.UpgradePlan.Stage;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -20,7 +24,7 @@ public record UndoRun(ClusterFollower cluster, Consumer<String> out) {
   /** Gives all groups the older version at once, since the restore waits for it. */
   public void declare(UndoPlan plan) {
     Stage stage = plan.stage();
-    if (stage.rollouts().get(0).group().isOfTopology()) {
+    if (stage.rollouts().get(0).ofTopology()) {
       cluster.change(objects -> declareTopology(objects.cluster(), stage));
     } else {
       cluster.change(
@@ -30,10 +34,10 @@ public record UndoRun(ClusterFollower cluster, Consumer<String> out) {
                   .ifPresent(object -> cluster.patch(object, markUndo(object, stage.version()))));
     }
     for (Rollout rollout : stage.rollouts()) {
-      if (!rollout.group().isOfTopology()) {
+      if (!rollout.ofTopology()) {
         cluster.change(
             objects ->
-                MachineGroup.find(objects, rollout.group().id())
+                MachineGroup.find(objects, rollout.id())
                     .ifPresent(group -> steps().declare(objects, group, rollout, stage.version())));
       }
     }
@@ -62,7 +66,7 @@ public record UndoRun(ClusterFollower cluster, Consumer<String> out) {
   }
 
   private void revert(ClusterObjects objects, Rollout rollout, UpgradeFacts before) {
-    MachineGroup old = rollout.group();
+    MachineGroup old = MachineGroup.find(before.objects(), rollout.id()).orElseThrow();
     ObjectNode patch =
         old.isControlPlane() ? markUndo(old.object(), null) : old.object().objectNode();
     ObjectNode spec = patch.putObject("spec");
@@ -80,9 +84,9 @@ public record UndoRun(ClusterFollower cluster, Consumer<String> out) {
     } else {
       machine.put("version", old.object().at("/spec/template/spec/version").textValue());
     }
-    if (old.isPool() && rollout.image().isPresent()) {
+    if (old.isPool() && rollout.image() != null) {
       cluster.patchSpec(
-          UpgradeFacts.read(cluster.api(), objects).templates().get(old.id()),
+          steps().readTemplate(objects, old.id()),
           PinnedImage.of(before.templates().get(old.id())).orElseThrow().asPatch());
     }
     MachineGroup.find(objects, old.id()).ifPresent(group -> cluster.patch(group.object(), patch));
@@ -99,16 +103,14 @@ public record UndoRun(ClusterFollower cluster, Consumer<String> out) {
   }
 
   /** An unfinished undo marks the object that declares the version. */
-  static Stream<ObjectNode> findMarked(ClusterObjects objects) {
+  static Stream<ObjectNode> findMarked(ClusterGroups objects) {
     return Stream.concat(Stream.of(objects.cluster()), objects.controlPlane().stream())
         .filter(object -> object.at("/metadata/annotations").has(TopologyLabels.UNDO_UPGRADE));
   }
 
   private void declareTopology(ObjectNode object, Stage stage) {
-    ObjectNode topology =
-        (ObjectNode) TopologyImages.replace(object.at("/spec/topology"), stage.variables());
     ObjectNode patch = markUndo(object, stage.version());
-    patch.putObject("spec").set("topology", topology.put("version", stage.version()));
+    patch.set("spec", UpgradeEdits.ofTopology(object, stage).spec());
     cluster.patch(object, patch);
   }
 

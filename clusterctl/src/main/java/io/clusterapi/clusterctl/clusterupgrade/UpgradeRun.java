@@ -1,16 +1,19 @@
 package io.clusterapi.clusterctl.clusterupgrade;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.Kubeconfig;
-import io.clusterapi.clusterctl.clusterupgrade.UpgradePlan.Rollout;
-import io.clusterapi.clusterctl.clusterupgrade.UpgradePlan.Stage;
 import io.clusterapi.clusterctl.progress.ClusterFollower;
-import io.clusterapi.clusterctl.progress.MachineGroup;
-import io.clusterapi.clusterctl.progress.StatusConditions;
 import io.clusterapi.clusterctl.tree.ClusterObjects;
+import io.clusterapi.topology.upgrade.MachineGroup;
+import io.clusterapi.topology.upgrade.RolloutState;
+import io.clusterapi.topology.upgrade.UpgradeEdits;
+import io.clusterapi.topology.upgrade.UpgradePlan;
+import io.clusterapi.topology.upgrade.UpgradePlan.Rollout;
+import io.clusterapi.topology.upgrade.UpgradePlan.Stage;
+import io.clusterapi.topology.upgrade.UpgradeRejected;
+import io.clusterapi.topology.upgrade.UpgradeRequest;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -19,14 +22,14 @@ public record UpgradeRun(ClusterFollower cluster, Consumer<String> out) {
   public void run(UpgradePlan plan) {
     for (Stage stage : plan.stages()) {
       String version = stage.version();
-      if (stage.rollouts().get(0).group().isOfTopology()) {
+      if (stage.rollouts().get(0).ofTopology()) {
         cluster.until(objects -> declareTopology(objects.cluster(), stage), this::detail);
       }
       for (Rollout rollout : stage.rollouts()) {
-        if (!rollout.group().isOfTopology()) {
+        if (!rollout.ofTopology()) {
           cluster.change(
               objects ->
-                  MachineGroup.find(objects, rollout.group().id())
+                  MachineGroup.find(objects, rollout.id())
                       .filter(group -> !UpgradeRequest.isNewer(group.version(), version))
                       .ifPresent(group -> declare(objects, group, rollout, version)));
         }
@@ -37,9 +40,9 @@ public record UpgradeRun(ClusterFollower cluster, Consumer<String> out) {
 
   /** Returns when the group runs the version. */
   void await(Rollout rollout, String version) {
-    out.accept(version + ": " + rollout.group().id());
-    cluster.until(objects -> pending(objects, rollout.group().id(), version), this::detail);
-    if (rollout.group().isControlPlane() && !rollout.group().isManagedControlPlane()) {
+    out.accept(version + ": " + rollout.id());
+    cluster.until(objects -> pending(objects, rollout.id(), version), this::detail);
+    if (rollout.addOns() != null) {
       awaitAddOns(version);
     }
   }
@@ -50,55 +53,43 @@ public record UpgradeRun(ClusterFollower cluster, Consumer<String> out) {
         .flatMap(
             group ->
                 group.isOfTopology() && !group.declares(version)
-                    ? topologyPending(objects.cluster())
+                    ? RolloutState.pendingTopology(objects.cluster())
                         .or(() -> RolloutState.pending(group, version))
                     : RolloutState.pending(group, version));
   }
 
-  private static Optional<String> topologyPending(JsonNode object) {
-    return StatusConditions.problem(object, "TopologyReconciled");
-  }
-
   /** The API takes no new version before the topology has seen the end of the last upgrade. */
   private Optional<String> declareTopology(ObjectNode object, Stage stage) {
-    JsonNode topology = object.at("/spec/topology");
-    if (topology.path("version").asText().equals(stage.version())) {
+    if (object.at("/spec/topology/version").asText().equals(stage.version())) {
       return Optional.empty();
     }
-    Optional<String> pending = topologyPending(object);
+    Optional<String> pending = RolloutState.pendingTopology(object);
     if (pending.isEmpty()) {
-      ObjectNode changed = (ObjectNode) TopologyImages.replace(topology, stage.variables());
-      cluster.patchSpec(
-          object, object.objectNode().set("topology", changed.put("version", stage.version())));
+      write(UpgradeEdits.ofTopology(object, stage));
     }
     return pending;
   }
 
-  /**
-   * Version and image change in one write, so no Machine gets one without the other. A pool has
-   * them in two objects. Its image goes first, so a second try still finds the old version.
-   */
+  /** The edits follow from the objects as they are now, since a plan may be hours old. */
   void declare(ClusterObjects objects, MachineGroup group, Rollout rollout, String version) {
-    ObjectNode spec = group.object().objectNode();
-    if (!group.declares(version)) {
-      (group.isControlPlane() ? spec : spec.withObject(group.machineSpecPath()))
-          .put("version", version);
+    UpgradeEdits.ofGroup(group, rollout, version, () -> readTemplate(objects, group.id()))
+        .forEach(this::write);
+  }
+
+  ObjectNode readTemplate(ClusterObjects objects, String id) {
+    try {
+      return new UpgradeClient(cluster.api()).readFacts(objects).templates().get(id);
+    } catch (UpgradeRejected missing) {
+      // The follower tries again after a Failure, so the user can still create the object.
+      throw new Failure(missing.getMessage(), missing.fix());
     }
-    if (rollout.image().isPresent()) {
-      ObjectNode template = UpgradeFacts.read(cluster.api(), objects).templates().get(group.id());
-      if (!PinnedImage.of(template).equals(rollout.image())) {
-        if (group.isPool()) {
-          cluster.patchSpec(template, rollout.image().get().asPatch());
-        } else {
-          ObjectNode copy = rollout.image().get().copyOf(template, version);
-          cluster.api().create(copy);
-          spec.withObject(group.machineSpecPath() + "/infrastructureRef")
-              .put("name", MachineGroup.nameOf(copy));
-        }
-      }
-    }
-    if (!spec.isEmpty()) {
-      cluster.patchSpec(group.object(), spec);
+  }
+
+  private void write(UpgradeEdits.Edit edit) {
+    if (edit.creates()) {
+      cluster.api().create(edit.object());
+    } else {
+      cluster.patchSpec(edit.object(), edit.spec());
     }
   }
 
@@ -114,7 +105,7 @@ public record UpgradeRun(ClusterFollower cluster, Consumer<String> out) {
                 .controlPlane()
                 .flatMap(
                     controlPlane ->
-                        AddOns.problem(controlPlane)
+                        RolloutState.addOnProblem(controlPlane)
                             .or(
                                 () ->
                                     workload.flatMap(

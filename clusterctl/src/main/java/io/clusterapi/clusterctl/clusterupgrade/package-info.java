@@ -1,2 +1,2 @@
-/** Upgrades the Kubernetes version of a workload cluster: a pure plan, and its execution. */
+/** Upgrades the Kubernetes version of a workload cluster: carries out a plan, or undoes one. */
 package io.clusterapi.clusterctl.clusterupgrade;

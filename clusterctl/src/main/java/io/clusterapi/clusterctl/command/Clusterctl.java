@@ -26,6 +26,7 @@ import io.clusterapi.clusterctl.command.stack.Setup;
 import io.clusterapi.clusterctl.command.stack.Version;
 import io.clusterapi.failure.PlainWords;
 import io.clusterapi.topology.proposal.ProposalRefused;
+import io.clusterapi.topology.upgrade.UpgradeRejected;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -150,6 +151,10 @@ public final class Clusterctl implements Runnable {
         (failure, command, parsed) -> {
           if (failure instanceof ProposalRefused refused) {
             terminal.err().println("error: " + refused.text());
+            return ExitCodes.FAILED;
+          }
+          if (failure instanceof UpgradeRejected rejected) {
+            terminal.err().println("error: " + rejected.text());
             return ExitCodes.FAILED;
           }
           if (!(failure instanceof Failure known)) {

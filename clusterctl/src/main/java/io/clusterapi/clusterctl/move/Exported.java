@@ -4,7 +4,6 @@ import static io.clusterapi.model.move.MovingObjects.owners;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.OperationObjects;
-import io.clusterapi.clusterctl.rollout.Standing;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.OperationKinds;
@@ -15,6 +14,7 @@ import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MovingObjects;
 import io.clusterapi.model.move.UpstreamLayout;
 import io.clusterapi.model.operations.Protection;
+import io.clusterapi.model.rollout.Standing;
 import io.clusterapi.model.usage.UsageMarks;
 import java.util.List;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package io.clusterapi.clusterctl.progress;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.clusterapi.model.conditions.Conditions;
 import java.util.Optional;
 
 /** Reads the conditions of an object. */
@@ -24,9 +25,6 @@ public final class StatusConditions {
 
   /** The message of the condition in one line, if its status is False. */
   public static Optional<String> problem(JsonNode object, String type) {
-    JsonNode condition = find(object, type);
-    return condition.path("status").asText().equals("False")
-        ? Optional.of(condition.path("message").asText(type + " is False").replaceAll("\\s+", " "))
-        : Optional.empty();
+    return Conditions.findProblem(object, type);
   }
 }

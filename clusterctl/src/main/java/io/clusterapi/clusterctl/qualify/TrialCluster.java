@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.progress.ClusterFollower;
-import io.clusterapi.clusterctl.progress.MachineGroup;
 import io.clusterapi.clusterctl.progress.StatusConditions;
 import io.clusterapi.clusterctl.tree.ClusterObjects;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.topology.upgrade.MachineGroup;
 import java.util.Optional;
 import java.util.function.Consumer;
 

@@ -9,6 +9,7 @@ import io.clusterapi.model.operations.RolloutPolicy;
 import io.clusterapi.model.rollout.MaintenanceCalendar;
 import io.clusterapi.model.rollout.Rollouts;
 import io.clusterapi.model.rollout.StageMember;
+import io.clusterapi.model.rollout.Standing;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.time.Duration;
 import java.time.Instant;

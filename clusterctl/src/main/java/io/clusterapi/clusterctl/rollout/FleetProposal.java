@@ -19,6 +19,7 @@ import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.conversion.Conversion;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.rollout.Rollouts;
+import io.clusterapi.model.rollout.Standing;
 import io.clusterapi.model.schema.FieldValidation;
 import io.clusterapi.topology.explain.TopologyChange;
 import io.clusterapi.topology.proposal.PlannedCluster;

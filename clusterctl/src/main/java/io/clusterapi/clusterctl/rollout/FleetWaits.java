@@ -7,6 +7,7 @@ import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.conditions.Fault;
 import io.clusterapi.model.operations.RolloutPolicy;
 import io.clusterapi.model.rollout.Rollouts;
+import io.clusterapi.model.rollout.Standing;
 import io.clusterapi.model.waiting.Need;
 import io.clusterapi.model.waiting.Wait;
 import io.clusterapi.model.waiting.Waits;

@@ -4,6 +4,8 @@ import io.clusterapi.clusterctl.TextTable;
 import io.clusterapi.clusterctl.topology.Lines;
 import io.clusterapi.clusterctl.waiting.WaitText;
 import io.clusterapi.model.operations.RolloutPolicyStatus;
+import io.clusterapi.model.rollout.PolicyState;
+import io.clusterapi.model.rollout.Standing;
 import io.clusterapi.model.waiting.Wait;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -39,7 +41,7 @@ public final class StatusText {
         status.clusters().stream()
             .filter(one -> one.state() != Standing.State.UpToDate)
             .collect(Collectors.groupingBy(Standing::policy, TreeMap::new, Collectors.toList()));
-    for (FleetStatus.Policy policy : status.policies()) {
+    for (PolicyState policy : status.policies()) {
       text.addPolicy(policy, Objects.requireNonNullElse(pending.remove(policy.name()), List.of()));
     }
     pending.forEach(
@@ -60,7 +62,7 @@ public final class StatusText {
     return text.lines.all();
   }
 
-  private void addPolicy(FleetStatus.Policy policy, List<Standing> clusters) {
+  private void addPolicy(PolicyState policy, List<Standing> clusters) {
     String state = policy.state().name().replaceAll("\\B([A-Z])", " $1").toLowerCase(Locale.ROOT);
     lines.add(0, "RolloutPolicy %s is %s".formatted(policy.name(), state));
     policy.message().lines().forEach(line -> lines.add(2, line));
@@ -145,13 +147,13 @@ public final class StatusText {
         .collect(Collectors.joining("; "));
   }
 
-  private static List<String> suggest(FleetStatus.Policy policy, List<Standing> clusters) {
+  private static List<String> suggest(PolicyState policy, List<Standing> clusters) {
     return switch (policy.state()) {
       case Paused ->
           List.of("To continue: clusterctl rollout resume policy/" + arguments(policy.name(), ""));
       case AwaitingApproval ->
           policy.stages().stream()
-              .filter(FleetStatus::awaitsApproval)
+              .filter(PolicyState::awaitsApproval)
               .map(
                   stage ->
                       "To continue: clusterctl rollout approve "

@@ -11,6 +11,7 @@ import io.clusterapi.model.Groups;
 import io.clusterapi.model.ManagedService;
 import io.clusterapi.model.waiting.Wait;
 import io.clusterapi.model.waiting.Waits;
+import io.clusterapi.topology.upgrade.ClusterGroups;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -42,7 +43,8 @@ public record ClusterObjects(
     List<ObjectNode> machineSets,
     List<ObjectNode> machines,
     List<ObjectNode> referenced,
-    List<String> resourceSets) {
+    List<String> resourceSets)
+    implements ClusterGroups {
 
   static final String CORE = "cluster.x-k8s.io/v1beta2";
   static final String CLUSTER_NAME = "cluster.x-k8s.io/cluster-name";

@@ -3,10 +3,10 @@ package io.clusterapi.clusterctl.tree;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.OperationObjects;
-import io.clusterapi.clusterctl.rollout.Standing;
 import io.clusterapi.model.Mapper;
-import io.clusterapi.model.operations.RolloutPolicy;
 import io.clusterapi.model.operations.UpgradeFinding;
+import io.clusterapi.model.rollout.RolloutStates;
+import io.clusterapi.model.rollout.Standing;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -27,8 +27,7 @@ final class RolloutNotes {
         ClusterObjects.ofKind(related, "RolloutPolicy").stream()
             .filter(one -> own.policy().endsWith("/" + Rows.name(one)))
             .findFirst();
-    standing =
-        policy.map(found -> own.under(Mapper.fromTree(found, RolloutPolicy.class))).orElse(own);
+    standing = RolloutStates.of(cluster, key -> policy).clusters().get(own.cluster()).standing();
     findings =
         ClusterObjects.ofKind(related, "UpgradeCheck").stream()
             .filter(check -> own.state() != Standing.State.UpToDate)

@@ -1,10 +1,10 @@
 package io.clusterapi.clusterctl.validate;
 
-import static io.clusterapi.clusterctl.progress.MachineGroup.nameOf;
+import static io.clusterapi.topology.upgrade.MachineGroup.nameOf;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.clusterapi.clusterctl.progress.MachineGroup;
 import io.clusterapi.clusterctl.progress.StatusConditions;
+import io.clusterapi.topology.upgrade.MachineGroup;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.clusterapi.clusterctl.validate;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
-import io.clusterapi.clusterctl.progress.MachineGroup;
+import io.clusterapi.topology.upgrade.MachineGroup;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.OperationObjects;
-import io.clusterapi.clusterctl.rollout.Standing;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.move.MoveEntry;
@@ -17,6 +16,7 @@ import io.clusterapi.model.rollout.RolloutAnnotations;
 import io.clusterapi.model.rollout.RolloutControls;
 import io.clusterapi.model.rollout.RolloutWait;
 import io.clusterapi.model.rollout.StageMember;
+import io.clusterapi.model.rollout.Standing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -24,6 +24,8 @@ class TypedClientsTest {
       OWN/namespaces/described/plans {"cluster":"demo","changes":[{"action":"delete","apiVersion":"cluster.x-k8s.io/v1beta2","kind":"Cluster","name":"demo"}]}
       OWN/namespaces/described/waits {"cluster":"demo"}
       OWN/namespaces/described/checks {"objects":[{"apiVersion":"cluster.x-k8s.io/v1beta2","kind":"Cluster","metadata":{"name":"other"}}]}
+      OWN/namespaces/described/upgrades {"cluster":"demo","to":"v1.36.1"}
+      OWN/rollouts {"clusters":["described/demo"]}
       OWN/featurelevels {}
       OWN/kafkarecoveries {}
       OWN/moves {}

@@ -19,7 +19,9 @@ import io.clusterapi.gateway.plan.BackupStatusEndpoint;
 import io.clusterapi.gateway.plan.Checks;
 import io.clusterapi.gateway.plan.ClusterWaits;
 import io.clusterapi.gateway.plan.Plans;
+import io.clusterapi.gateway.plan.RolloutReports;
 import io.clusterapi.gateway.plan.SafetyReports;
+import io.clusterapi.gateway.plan.Upgrades;
 import io.clusterapi.gateway.recovery.RecoveryCoordinator;
 import io.clusterapi.gateway.recovery.RecoveryEndpoint;
 import io.clusterapi.gateway.reference.AccessRights;
@@ -154,6 +156,8 @@ public class GatewayRoutes {
     gateway.serve(backups);
     gateway.serve(new SafetyReports(vertx, asUser, backups, Clock.systemUTC()));
     gateway.serve(new ClusterWaits(vertx, asUser));
+    gateway.serve(new RolloutReports(vertx, asUser));
+    gateway.serve(new Upgrades(vertx, asUser));
     gateway.serve(new Checks(vertx, asUser, connections.client()::check));
     gateway.serve(
         new FeatureLevels(

@@ -4,15 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.clusterupgrade.PreflightClient;
-import io.clusterapi.clusterctl.clusterupgrade.UpgradeFacts;
-import io.clusterapi.clusterctl.clusterupgrade.UpgradePlan;
-import io.clusterapi.clusterctl.clusterupgrade.UpgradeRequest;
+import io.clusterapi.clusterctl.clusterupgrade.UpgradeClient;
 import io.clusterapi.clusterctl.command.options.Management;
 import io.clusterapi.clusterctl.command.options.Terminal;
 import io.clusterapi.clusterctl.tree.ClusterObjects;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.operations.UpgradeCheckSpec;
 import io.clusterapi.model.operations.UpgradeCheckStatus;
+import io.clusterapi.topology.upgrade.UpgradeRejected;
+import io.clusterapi.topology.upgrade.UpgradeRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -110,19 +110,25 @@ public final class CheckUpgrade implements Callable<Integer> {
   /** A cluster that the command cannot upgrade can still be checked, and upgraded by an edit. */
   private UpgradeCheckSpec describe(UpgradeRequest request, ApiClient api, ClusterObjects objects) {
     try {
-      return new UpgradePlan(UpgradeFacts.read(api, objects), request).toCheck();
+      return new UpgradeClient(api).plan(objects, request).toCheck();
     } catch (Failure refusal) {
-      if (!images.isEmpty()) {
-        throw refusal;
-      }
-      terminal
-          .err()
-          .println(
-              "warning: clusterctl upgrade cluster would reject this upgrade. " + refusal.text());
-      UpgradeCheckSpec spec = new UpgradeCheckSpec();
-      spec.version = request.to();
-      spec.via = request.via();
-      return spec;
+      return describeRejected(request, refusal);
+    } catch (UpgradeRejected rejected) {
+      return describeRejected(request, new Failure(rejected.getMessage(), rejected.fix()));
     }
+  }
+
+  private UpgradeCheckSpec describeRejected(UpgradeRequest request, Failure refusal) {
+    if (!images.isEmpty()) {
+      throw refusal;
+    }
+    terminal
+        .err()
+        .println(
+            "warning: clusterctl upgrade cluster would reject this upgrade. " + refusal.text());
+    UpgradeCheckSpec spec = new UpgradeCheckSpec();
+    spec.version = request.to();
+    spec.via = request.via();
+    return spec;
   }
 }

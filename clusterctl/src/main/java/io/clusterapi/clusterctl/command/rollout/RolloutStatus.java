@@ -10,9 +10,11 @@ import io.clusterapi.clusterctl.command.options.Terminal;
 import io.clusterapi.clusterctl.rollout.Fleet;
 import io.clusterapi.clusterctl.rollout.FleetStatus;
 import io.clusterapi.clusterctl.rollout.FleetWaits;
+import io.clusterapi.clusterctl.rollout.RolloutClient;
 import io.clusterapi.clusterctl.rollout.StatusText;
 import io.clusterapi.clusterctl.rollout.Steering;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.rollout.PolicyState;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -88,12 +90,13 @@ final class RolloutStatus implements Callable<Integer> {
     ApiClient api = options.management.connect(terminal);
     String namespace = options.namespace(api);
     Fleet fleet = Fleet.read(api, namespace, terminal::warn);
-    FleetStatus status = judge(fleet, namespace);
+    RolloutClient rollouts = new RolloutClient(api);
+    FleetStatus status = judge(rollouts, fleet, namespace);
     waits = new FleetWaits(api, terminal.clock());
     if (watch) {
       List<Watch> watches = fleet.follow(api);
       try {
-        status = follow(api, fleet, namespace);
+        status = follow(api, rollouts, fleet, namespace);
       } finally {
         watches.forEach(Watch::close);
       }
@@ -107,20 +110,20 @@ final class RolloutStatus implements Callable<Integer> {
     };
   }
 
-  private FleetStatus judge(Fleet fleet, String namespace) {
-    FleetStatus status = FleetStatus.of(fleet, namespace, policy);
+  private FleetStatus judge(RolloutClient rollouts, Fleet fleet, String namespace) {
+    FleetStatus status = FleetStatus.of(rollouts.read(fleet), namespace, policy);
     if (!policy.isEmpty() && status.policies().isEmpty()) {
       throw Steering.noPolicy(namespace, policy);
     }
     return status;
   }
 
-  private FleetStatus follow(ApiClient api, Fleet fleet, String namespace)
+  private FleetStatus follow(ApiClient api, RolloutClient rollouts, Fleet fleet, String namespace)
       throws InterruptedException {
     long start = System.nanoTime();
     long unsettled = start;
     while (true) {
-      FleetStatus status = FleetStatus.of(fleet, namespace, policy);
+      FleetStatus status = FleetStatus.of(rollouts.read(fleet), namespace, policy);
       long now = System.nanoTime();
       if (!hasEnded(status)) {
         show(status, fleet, false);
@@ -129,7 +132,8 @@ final class RolloutStatus implements Callable<Integer> {
       boolean late = timeout != null && now - start >= TimeUnit.SECONDS.toNanos(timeout);
       if (late || now - unsettled >= SETTLING.toNanos()) {
         // A broken watch is silent, so the exit code comes from a new read.
-        FleetStatus read = judge(Fleet.read(api, namespace, told -> {}), namespace);
+        FleetStatus read =
+            judge(new RolloutClient(api), Fleet.read(api, namespace, told -> {}), namespace);
         if (late || hasEnded(read)) {
           return read;
         }
@@ -140,8 +144,8 @@ final class RolloutStatus implements Callable<Integer> {
   }
 
   private boolean hasEnded(FleetStatus status) {
-    return status.state() == FleetStatus.State.Complete
-        || (status.state() == FleetStatus.State.Stopped && !keepGoing);
+    return status.state() == PolicyState.State.Complete
+        || (status.state() == PolicyState.State.Stopped && !keepGoing);
   }
 
   private void show(FleetStatus status, Fleet fleet, boolean last) {

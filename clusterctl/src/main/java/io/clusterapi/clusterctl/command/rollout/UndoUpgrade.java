@@ -7,7 +7,7 @@ import io.clusterapi.clusterctl.OperationObjects;
 import io.clusterapi.clusterctl.clusterupgrade.EarlierUndos;
 import io.clusterapi.clusterctl.clusterupgrade.UndoPlan;
 import io.clusterapi.clusterctl.clusterupgrade.UndoRun;
-import io.clusterapi.clusterctl.clusterupgrade.UpgradeFacts;
+import io.clusterapi.clusterctl.clusterupgrade.UpgradeClient;
 import io.clusterapi.clusterctl.command.options.Management;
 import io.clusterapi.clusterctl.command.options.Seconds;
 import io.clusterapi.clusterctl.command.options.Terminal;
@@ -15,6 +15,7 @@ import io.clusterapi.clusterctl.progress.ClusterFollower;
 import io.clusterapi.clusterctl.progress.OperationClient;
 import io.clusterapi.clusterctl.tree.ClusterObjects;
 import io.clusterapi.model.move.MovingObjects;
+import io.clusterapi.topology.upgrade.UpgradeFacts;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -127,10 +128,10 @@ public final class UndoUpgrade implements Runnable {
   }
 
   private UpgradeFacts readFacts(OperationClient client) {
-    return UpgradeFacts.read(
-        client.api(),
-        ClusterObjects.fetch(client.api(), client.namespace(), name)
-            .orElseThrow(() -> Management.noCluster(client.namespace(), name)));
+    return new UpgradeClient(client.api())
+        .readFacts(
+            ClusterObjects.fetch(client.api(), client.namespace(), name)
+                .orElseThrow(() -> Management.noCluster(client.namespace(), name)));
   }
 
   private void show(UndoPlan plan, OperationClient client) {

@@ -3,9 +3,7 @@ package io.clusterapi.clusterctl.command.rollout;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.clusterupgrade.PreflightClient;
-import io.clusterapi.clusterctl.clusterupgrade.UpgradeFacts;
-import io.clusterapi.clusterctl.clusterupgrade.UpgradePlan;
-import io.clusterapi.clusterctl.clusterupgrade.UpgradeRequest;
+import io.clusterapi.clusterctl.clusterupgrade.UpgradeClient;
 import io.clusterapi.clusterctl.clusterupgrade.UpgradeRun;
 import io.clusterapi.clusterctl.command.options.Management;
 import io.clusterapi.clusterctl.command.options.Seconds;
@@ -13,6 +11,8 @@ import io.clusterapi.clusterctl.command.options.Terminal;
 import io.clusterapi.clusterctl.progress.ClusterFollower;
 import io.clusterapi.clusterctl.tree.ClusterObjects;
 import io.clusterapi.model.pinned.VersionWarnings;
+import io.clusterapi.topology.upgrade.UpgradePlan;
+import io.clusterapi.topology.upgrade.UpgradeRequest;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -94,9 +94,9 @@ public final class UpgradeCluster implements Runnable {
     ClusterObjects objects =
         ClusterObjects.fetch(api, namespace, name)
             .orElseThrow(() -> Management.noCluster(namespace, name));
-    UpgradePlan plan = new UpgradePlan(UpgradeFacts.read(api, objects), request);
+    UpgradePlan plan = new UpgradeClient(api).plan(objects, request);
     PrintWriter out = terminal.out();
-    if (plan.isEmpty()) {
+    if (plan.stages().isEmpty()) {
       out.printf("Cluster %s/%s runs %s already.%n", namespace, name, request.to());
       return;
     }

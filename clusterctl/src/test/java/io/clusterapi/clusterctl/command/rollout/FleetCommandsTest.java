@@ -4,24 +4,36 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.OperationObjects;
 import io.clusterapi.clusterctl.TestObjects;
 import io.clusterapi.clusterctl.command.CommandTest;
+import io.clusterapi.clusterctl.rollout.Fleet;
+import io.clusterapi.clusterctl.rollout.RolloutClient;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.rollout.RolloutAnnotations;
 import io.clusterapi.model.rollout.RolloutControls;
+import io.clusterapi.model.rollout.RolloutStates;
+import io.clusterapi.model.rollout.Standing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** It is noon on Thursday, 2026-01-01. One canary has failed, and three clusters wait behind it. */
 class FleetCommandsTest extends CommandTest {
   private static final String POLICY =
       "/apis/operations.clusterapi.io/v1alpha1/namespaces/team/rolloutpolicies/fleet";
+  private static final String CLUSTERS = "/apis/cluster.x-k8s.io/v1beta2/namespaces/team/clusters/";
 
   @BeforeEach
   void storeTheFleet() {
@@ -34,8 +46,13 @@ class FleetCommandsTest extends CommandTest {
     TestObjects.read("fleet.yaml").forEach(server::put);
   }
 
-  @Test
-  void eachCommandTellsWhatItFoundOrDid() {
+  @ParameterizedTest
+  @ValueSource(strings = {"current", "release 0.7", "forbidden by the host cluster"})
+  void eachCommandTellsWhatItFoundOrDid(String gateway) {
+    if (!gateway.equals("release 0.7")) {
+      serveRollouts();
+      server.forbidden = request -> !gateway.equals("current") && request.endsWith("/rollouts");
+    }
     StringBuilder all = new StringBuilder();
     for (String line :
         List.of(
@@ -134,7 +151,7 @@ class FleetCommandsTest extends CommandTest {
     report("Ready", "Complete", "Complete");
     Stream.of("try", "web", "shop", "mail").forEach(name -> rollout("skip " + name));
     server
-        .object("/apis/cluster.x-k8s.io/v1beta2/namespaces/team/clusters/lab")
+        .object(CLUSTERS + "lab")
         .withArray("/status/conditions")
         .addObject()
         .put("type", "TopologyReconciled")
@@ -231,6 +248,88 @@ class FleetCommandsTest extends CommandTest {
             "Stage:      prod of RolloutPolicy team/fleet",
             "Pre-flight: budgets: PodDisruptionBudget db/main: allows no disruption. Relax it")
         .doesNotContain("etcd:");
+  }
+
+  @Test
+  void outdatedMachinesMeanRollingWithoutAPendingChange() throws IOException {
+    ObjectNode status =
+        server
+            .object("/apis/cluster.x-k8s.io/v1beta2/namespaces/team/clusters/lab")
+            .putObject("status");
+    status.putObject("workers").put("replicas", 3).put("upToDateReplicas", 1);
+    status
+        .putArray("conditions")
+        .addObject()
+        .put("type", "WorkerMachinesUpToDate")
+        .put("status", "False");
+
+    assertThat(statusOf("lab"))
+        .hasToString("{\"cluster\":\"team/lab\",\"state\":\"Rolling\",\"machines\":2}");
+  }
+
+  @Test
+  void aWatchAsksTheGatewayOnlyAboutWhatHasChanged() {
+    List<JsonNode> asked = serveRollouts();
+    for (int i = 0; i < 1_000; i++) {
+      ObjectNode copy = server.object(CLUSTERS + "web").deepCopy();
+      copy.withObject("/metadata").put("name", "web-" + i);
+      server.put(copy);
+    }
+    ApiClient api = ApiClient.of(server.kubeconfig(folder));
+    RolloutClient client = new RolloutClient(api);
+    Supplier<RolloutStates> read = () -> client.read(Fleet.read(api, "team", warning -> {}));
+    assertThat(read.get().clusters()).hasSize(1_005);
+    assertThat(read.get().policies()).hasSize(1);
+    assertThat(asked).hasSize(3);
+
+    asked.clear();
+    ObjectNode policy = server.object(POLICY);
+    policy.withObject("/metadata/annotations").put(RolloutControls.SKIP, "web-7=c1,web-8=old");
+    server.put(policy);
+    server.remove(CLUSTERS + "web-9");
+    Map<String, RolloutStates.OfCluster> clusters = read.get().clusters();
+
+    assertThat(clusters).doesNotContainKey("team/web-9");
+    assertThat(clusters.get("team/web-7").standing().state()).isEqualTo(Standing.State.Skipped);
+    assertThat(clusters.get("team/web-8").standing().state()).isEqualTo(Standing.State.Held);
+    assertThat(asked.stream().flatMap(request -> request.path("clusters").valueStream()))
+        .map(JsonNode::asText)
+        .containsExactly("team/web-9", "team/web-7", "team/web-8");
+  }
+
+  /** Answers like the gateway, and returns the requests. */
+  private List<JsonNode> serveRollouts() {
+    List<JsonNode> asked = new CopyOnWriteArrayList<>();
+    server.routes.put(
+        "rollouts",
+        request -> {
+          asked.add(request);
+          RolloutStates.Collector states =
+              new RolloutStates.Collector(
+                  key ->
+                      Optional.ofNullable(
+                          server.object(POLICY.replace("/fleet", key.replace("team", "")))));
+          request.path("policies").forEach(key -> states.addPolicy(key.asText()));
+          request
+              .path("clusters")
+              .valueStream()
+              .map(key -> server.object(CLUSTERS + key.asText().replace("team/", "")))
+              .filter(Objects::nonNull)
+              .forEach(states::addCluster);
+          return Mapper.valueToTree(states.states());
+        });
+    return asked;
+  }
+
+  private JsonNode statusOf(String cluster) throws IOException {
+    rollout("status -o json");
+    return Mapper.json()
+        .readTree(out.toString())
+        .path("clusters")
+        .valueStream()
+        .filter(one -> one.path("cluster").asText().equals("team/" + cluster))
+        .findFirst()
+        .orElseThrow();
   }
 
   private void report(String condition, String canary, String prod) {

@@ -6,8 +6,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.TestObjects;
 import io.clusterapi.clusterctl.command.CommandTest;
+import io.clusterapi.model.Mapper;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.Manifests;
+import io.clusterapi.topology.upgrade.UpgradeAnswer;
+import io.clusterapi.topology.upgrade.UpgradeRejected;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -74,6 +77,21 @@ class UpgradeClusterTest extends CommandTest {
 
     assertThat(writes()).isEmpty();
     assertGolden("upgrade-cluster-plans.txt");
+  }
+
+  @Test
+  void theGatewaysAnswerCountsUnlessAHostClusterForbidsItsRoute() {
+    given("a gateway with a newer check");
+    server.routes.put(
+        "upgrades",
+        request ->
+            Mapper.valueToTree(UpgradeAnswer.of(new UpgradeRejected("Too early.", "Wait."))));
+    assertThat(run("upgrade", "cluster", "demo", "--to=v1.34.2", "--dry-run")).isOne();
+    assertThat(err.toString().lines()).containsExactly("error: Too early.", "Wait.");
+
+    server.forbidden = request -> request.endsWith("/upgrades");
+    assertThat(run("upgrade", "cluster", "demo", "--to=v1.34.2", "--dry-run")).isZero();
+    assertThat(out.toString()).contains("MachineDeployment md: replace 1 Machine");
   }
 
   @Test
@@ -288,7 +306,9 @@ class UpgradeClusterTest extends CommandTest {
   }
 
   private List<String> writes() {
-    return server.requests.stream().filter(request -> !request.startsWith("GET")).toList();
+    return server.requests.stream()
+        .filter(request -> !request.startsWith("GET") && !request.endsWith("/upgrades"))
+        .toList();
   }
 
   private void assertGolden(String name) {

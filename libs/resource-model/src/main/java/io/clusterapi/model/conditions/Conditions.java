@@ -190,6 +190,14 @@ public final class Conditions {
     return List.copyOf(result);
   }
 
+  /** The message of an object's condition in one line, if its status is False. */
+  public static Optional<String> findProblem(JsonNode object, String type) {
+    return get(read(object), type)
+        .filter(condition -> FALSE.equals(condition.getStatus()))
+        .map(Condition::getMessage)
+        .map(message -> message.isEmpty() ? type + " is False" : message.replaceAll("\\s+", " "));
+  }
+
   static Condition notYetReported(String type, String message) {
     return of(type, UNKNOWN, NOT_YET_REPORTED, message);
   }

@@ -13,13 +13,12 @@ import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.check.CheckRequest;
 import io.clusterapi.model.core.Cluster;
-import io.clusterapi.model.waiting.Wait;
+import io.clusterapi.model.rollout.RolloutStates;
 import io.clusterapi.model.waiting.WaitSource;
 import io.clusterapi.model.waiting.Waits;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -55,26 +54,54 @@ public final class ClusterWaits implements Endpoint {
           String namespace = path.namespace().orElseThrow();
           String name = request.path("cluster").asText();
           ProposedWrite.checkName(name, "cluster");
-          Optional<Wait> wait =
+          boolean rollout = request.path("rollout").asBoolean();
+          return new Answer(
+              200,
               request.has("objects")
-                  ? Optional.of(findPast(request, namespace, name))
-                  : findPresent(new UserView(services, user), namespace, name);
-          // A client asks after each change, so also when the Cluster has just gone.
-          return new Answer(200, Mapper.valueToTree(wait.isPresent() ? wait.get() : Map.of()));
+                  ? findPast(request, namespace, name, rollout)
+                  : findPresent(new UserView(services, user), namespace, name, rollout));
         });
   }
 
-  private static Optional<Wait> findPresent(UserView view, String namespace, String name) {
+  private static ObjectNode findPresent(
+      UserView view, String namespace, String name, boolean rollout) {
     Optional<ObjectNode> cluster;
     try {
       cluster = view.find(Kinds.of(Cluster.class), namespace, name);
     } catch (UserView.Hidden refusal) {
       throw ApiFailure.of(403, "Forbidden", refusal.getMessage());
     }
-    return cluster.map(found -> Waits.find(found, new ReadableObjects(view), Instant.now()));
+    // A client asks after each change, so also when the Cluster has just gone.
+    return cluster
+        .map(found -> describe(found, new ReadableObjects(view), Instant.now(), rollout))
+        .orElseGet(Mapper.json()::createObjectNode);
   }
 
-  private static Wait findPast(JsonNode request, String namespace, String name) {
+  private static ObjectNode describe(
+      ObjectNode cluster, WaitSource source, Instant now, boolean rollout) {
+    ObjectNode answer = Mapper.valueToTree(Waits.find(cluster, source, now));
+    if (rollout) {
+      answer.set(
+          "rollout", Mapper.valueToTree(RolloutStates.of(cluster, key -> findPolicy(source, key))));
+    }
+    return answer;
+  }
+
+  private static Optional<ObjectNode> findPolicy(WaitSource source, String key) {
+    String[] parts = key.split("/", 2);
+    try {
+      return parts.length == 2 && ProposedWrite.isName(parts[0])
+          ? source
+              .find(Groups.OPERATIONS, "RolloutPolicy", parts[0], parts[1])
+              .filter(found -> found.at("/metadata/namespace").asText().equals(parts[0]))
+          : Optional.empty();
+    } catch (WaitSource.Unreadable hidden) {
+      return Optional.empty();
+    }
+  }
+
+  private static ObjectNode findPast(
+      JsonNode request, String namespace, String name, boolean rollout) {
     JsonNode objects = request.path("objects");
     ApiFailure refusal =
         ApiFailure.badRequest(
@@ -86,10 +113,11 @@ public final class ClusterWaits implements Endpoint {
     }
     WaitSource source = WaitSource.of(objects.valueStream().map(ObjectNode.class::cast).toList());
     try {
-      return Waits.find(
+      return describe(
           source.find(Groups.CLUSTER, "Cluster", namespace, name).orElseThrow(),
           source,
-          Instant.parse(request.path("at").asText()));
+          Instant.parse(request.path("at").asText()),
+          rollout);
     } catch (RuntimeException unadmitted) {
       // No admission has seen these objects, so any field may be missing or of another type.
       throw refusal;

@@ -178,6 +178,13 @@ final class Planning {
       return;
     }
     findReferenced(after.at(template))
+        // A pool gets its image by a write to its infrastructure pool.
+        .filter(
+            found ->
+                written.stream()
+                    .noneMatch(
+                        one ->
+                            kindOf(one).equals(kindOf(found)) && nameOf(one).equals(nameOf(found))))
         .filter(found -> ProviderCatalog.findPinnedImage(found).isPresent())
         .ifPresent(
             found ->

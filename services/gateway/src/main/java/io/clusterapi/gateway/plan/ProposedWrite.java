@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  * @param body the object or the patch; a missing node for a deletion
  */
 record ProposedWrite(String method, Kind kind, String version, String name, JsonNode body) {
-  private static final int MAX_WRITES = 50;
+  static final int MAX_WRITES = 50;
   private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9.-]{0,252}");
 
   /**

@@ -14,6 +14,7 @@ import io.clusterapi.gateway.access.Roles;
 import io.clusterapi.gateway.access.StoredRights;
 import io.clusterapi.gateway.access.User;
 import io.clusterapi.gateway.api.Answer;
+import io.clusterapi.gateway.api.ApiCall;
 import io.clusterapi.gateway.api.Host;
 import io.clusterapi.gateway.events.EventLists;
 import io.clusterapi.gateway.host.HostCluster;
@@ -23,7 +24,10 @@ import io.clusterapi.gateway.namespace.NamespaceSource;
 import io.clusterapi.gateway.page.session.SignIn;
 import io.clusterapi.gateway.page.session.SignInSettings;
 import io.clusterapi.gateway.page.session.VisibleNamespaces;
+import io.clusterapi.gateway.plan.ClusterWaits;
 import io.clusterapi.gateway.plan.Plans;
+import io.clusterapi.gateway.plan.RolloutReports;
+import io.clusterapi.gateway.plan.Upgrades;
 import io.clusterapi.gateway.reference.NamedSources;
 import io.clusterapi.gateway.reference.ReferenceRights;
 import io.clusterapi.gateway.reference.TopologyWriters;
@@ -75,6 +79,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** A gateway with TLS on a free loopback port, and services over in-memory stores behind it. */
@@ -277,6 +282,25 @@ final class GatewayServer implements AutoCloseable {
                 gateway::tryAsUser,
                 forwarding,
                 (owner, name, request) -> forecasts.apply(owner, request))));
+  }
+
+  /**
+   * Serves rollouts, upgrades and waits.
+   *
+   * @param reads sees each read that they make as the user
+   */
+  void serveReports(Consumer<ApiCall> reads) {
+    Plans.Services asUser =
+        new Plans.Services(
+            call -> {
+              reads.accept(call);
+              return gateway.tryAsUser(call);
+            },
+            forwarding,
+            client::call);
+    gateway.serve(new RolloutReports(vertx, asUser));
+    gateway.serve(new Upgrades(vertx, asUser));
+    gateway.serve(new ClusterWaits(vertx, asUser));
   }
 
   /** Stands for the call of controlplane-svc. Like that, it answers later. */

@@ -1,9 +1,9 @@
-package io.clusterapi.clusterctl.clusterupgrade;
+package io.clusterapi.topology.upgrade;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.clusterctl.Failure;
-import io.clusterapi.clusterctl.progress.MachineGroup;
-import io.clusterapi.model.operations.UpgradeCheckSpec;
+import io.clusterapi.topology.upgrade.UpgradePlan.Rollout;
+import io.clusterapi.topology.upgrade.UpgradePlan.Stage;
+import io.clusterapi.topology.upgrade.UpgradeRejected.Field;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -11,62 +11,62 @@ import java.util.Map;
 import java.util.Optional;
 import org.semver4j.Semver;
 
-/**
- * The steps from a cluster as it is to a version. Nothing of it is stored: after an interruption
- * the cluster's objects give the steps that are left.
- */
-public final class UpgradePlan {
-  /**
-   * Brings the whole cluster to one version.
-   *
-   * @param rollouts the control plane first
-   * @param variables old and new images in the variables of the topology
-   */
-  record Stage(String version, List<Rollout> rollouts, Map<String, String> variables) {
-    static Stage of(List<MachineGroup> groups, String before, String version, ImageChoice images) {
-      List<Rollout> rollouts = new ArrayList<>();
-      Map<String, String> variables = new HashMap<>();
-      for (MachineGroup group : groups) {
-        Optional<PinnedImage> image = images.of(group, version);
-        rollouts.add(new Rollout(group, image));
-        if (group.isOfTopology() && image.isPresent()) {
-          String old = images.of(group, before).orElseThrow().value();
-          String other = variables.put(old, image.get().value());
-          if (other != null && !other.equals(image.get().value())) {
-            throw new Failure(
-                "Several machine groups in spec.topology share the image %s.".formatted(old),
-                "Give them the same --image for %s.".formatted(version));
-          }
-        }
-      }
-      return new Stage(version, rollouts, variables);
-    }
-  }
-
-  /** Replaces the Machines of one group. */
-  record Rollout(MachineGroup group, Optional<PinnedImage> image) {}
-
+/** Finds the steps from a cluster as it is to a version. */
+public final class UpgradePlanning {
   private final UpgradeFacts facts;
   private final UpgradeRequest request;
-  private final List<Stage> stages = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
 
-  /**
-   * @throws Failure when the upgrade is not allowed, or could not end
-   */
-  public UpgradePlan(UpgradeFacts facts, UpgradeRequest request) {
+  private UpgradePlanning(UpgradeFacts facts, UpgradeRequest request) {
     this.facts = facts;
     this.request = request;
-    Refusals.check(facts, request.to());
+  }
+
+  /**
+   * @throws UpgradeRejected when the upgrade is not allowed, or could not end
+   */
+  public static UpgradePlan plan(UpgradeFacts facts, UpgradeRequest request) {
+    return new UpgradePlanning(facts, request).plan();
+  }
+
+  /**
+   * @throws UpgradeRejected when no upgrade of the cluster can be undone
+   */
+  public static void checkUndo(UpgradeFacts facts) {
+    Refusals.checkUndo(facts);
+  }
+
+  /**
+   * The stage that takes a cluster back to an older version.
+   *
+   * @throws UpgradeRejected when the class or the images do not allow the version
+   */
+  public static Stage planUndo(UpgradeFacts facts, UpgradeRequest request) {
+    requireListed(facts, request.to());
     ImageChoice images = new ImageChoice(facts, request);
     images.check();
+    List<MachineGroup> newer =
+        facts.groups().stream()
+            .filter(
+                group ->
+                    group.isControlPlane()
+                        || !UpgradeRequest.isNewer(request.to(), group.version()))
+            .toList();
+    return stage(newer, facts.declared(), request.to(), images);
+  }
+
+  private UpgradePlan plan() {
+    Refusals.check(facts, request);
+    ImageChoice images = new ImageChoice(facts, request);
+    images.check();
+    List<Stage> stages = new ArrayList<>();
     String before = facts.declared();
     for (String version : versions()) {
       List<MachineGroup> groups =
           facts.groups().stream()
               .filter(group -> !UpgradeRequest.isNewer(group.version(), version))
               .toList();
-      stages.add(Stage.of(groups, before, version, images));
+      stages.add(stage(groups, before, version, images));
       before = version;
     }
     for (ObjectNode machine : facts.otherMachines()) {
@@ -74,59 +74,37 @@ public final class UpgradePlan {
           "Machine %s stays as it is: no MachineDeployment sets its version."
               .formatted(MachineGroup.nameOf(machine)));
     }
+    return new UpgradePlan(request.to(), stages, notes);
   }
 
-  /** Whether the cluster has the version already. */
-  public boolean isEmpty() {
-    return stages.isEmpty();
-  }
-
-  List<Stage> stages() {
-    return stages;
-  }
-
-  /** The versions and images of the plan, for its pre-flight. */
-  public UpgradeCheckSpec toCheck() {
-    UpgradeCheckSpec spec = new UpgradeCheckSpec();
-    spec.version = request.to();
-    spec.via =
-        stages.stream()
-            .map(Stage::version)
-            .filter(version -> !version.equals(request.to()))
-            .toList();
-    spec.images = new ArrayList<>();
-    for (Stage stage : stages) {
-      for (Rollout rollout : stage.rollouts()) {
-        if (rollout.image().isPresent()) {
-          UpgradeCheckSpec.Image image = new UpgradeCheckSpec.Image();
-          image.group = rollout.group().name();
-          image.version = stage.version();
-          image.image = rollout.image().get().value();
-          spec.images.add(image);
+  private static Stage stage(
+      List<MachineGroup> groups, String before, String version, ImageChoice images) {
+    List<Rollout> rollouts = new ArrayList<>();
+    Map<String, String> variables = new HashMap<>();
+    for (MachineGroup group : groups) {
+      Optional<PinnedImage> image = images.of(group, version);
+      rollouts.add(
+          new Rollout(
+              group.object().path("kind").asText(),
+              group.name(),
+              group.isOfTopology(),
+              work(group, version),
+              image.orElse(null),
+              group.isControlPlane() && !group.isManagedControlPlane()
+                  ? RolloutState.addOns(group.object())
+                  : null));
+      if (group.isOfTopology() && image.isPresent()) {
+        String old = images.of(group, before).orElseThrow().value();
+        String other = variables.put(old, image.get().value());
+        if (other != null && !other.equals(image.get().value())) {
+          throw new UpgradeRejected(
+              Field.images,
+              "Several machine groups in spec.topology share the image %s.".formatted(old),
+              "Give them the same %simage for %s.".formatted(images.request().flag("--"), version));
         }
       }
     }
-    return spec;
-  }
-
-  /** The plan for people. */
-  public List<String> lines() {
-    List<String> lines = new ArrayList<>();
-    for (Stage stage : stages) {
-      lines.add("  " + stage.version());
-      for (Rollout rollout : stage.rollouts()) {
-        MachineGroup group = rollout.group();
-        lines.add("    %s: %s".formatted(group.id(), work(group, stage.version())));
-        rollout.image().ifPresent(image -> lines.add("      image " + image.value()));
-        if (group.isManagedControlPlane()) {
-          lines.add("    Add-ons: remain as declared in the control plane's spec");
-        } else if (group.isControlPlane()) {
-          lines.add("    Add-ons: " + AddOns.names(group.object()));
-        }
-      }
-    }
-    lines.addAll(notes);
-    return lines;
+    return new Stage(version, rollouts, variables);
   }
 
   private static String work(MachineGroup group, String version) {
@@ -179,9 +157,10 @@ public final class UpgradePlan {
       if (parsed.getMajor() != to.getMajor()
           || parsed.getMinor() >= to.getMinor()
           || byMinor.put(parsed.getMinor(), version) != null) {
-        throw new Failure(
-            "--via %s is not a valid intermediate version for an upgrade to %s."
-                .formatted(version, request.to()),
+        throw new UpgradeRejected(
+            Field.via,
+            "%s%s is not a valid intermediate version for an upgrade to %s."
+                .formatted(request.flag("--via "), version, request.to()),
             "Specify at most one patch release for each earlier minor version.");
       }
     }
@@ -207,21 +186,23 @@ public final class UpgradePlan {
       return running;
     }
     String first = "v%d.%d.0".formatted(UpgradeRequest.parse(request.to()).getMajor(), minor);
+    String choice =
+        request.commandLine()
+            ? "Use --via to choose a later patch release."
+            : "You can specify a later patch release as an intermediate version.";
     if (facts.groups().get(0).mayBeAhead()
         && !RolloutState.hasPassed(facts.groups().get(0), first)) {
-      notes.add(
-          "The cloud must offer %s. Use --via to choose a later patch release.".formatted(first));
+      notes.add("The cloud must offer %s. %s".formatted(first, choice));
     } else if (!facts.groups().get(0).isManagedControlPlane()) {
-      notes.add(
-          "%s needs a machine image. Use --via to choose a later patch release.".formatted(first));
+      notes.add("%s needs a machine image. %s".formatted(first, choice));
     }
     return first;
   }
 
-  static void requireListed(UpgradeFacts facts, String version) {
+  private static void requireListed(UpgradeFacts facts, String version) {
     List<String> listed = facts.classVersions();
     if (!listed.isEmpty() && !listed.contains(version)) {
-      throw new Failure(
+      throw new UpgradeRejected(
           "ClusterClass %s lacks %s in spec.kubernetesVersions."
               .formatted(MachineGroup.nameOf(facts.clusterClass()), version),
           "Add it, or choose from " + String.join(", ", listed) + ".");
@@ -229,7 +210,7 @@ public final class UpgradePlan {
   }
 
   private boolean isUnderWay() {
-    return AddOns.problem(facts.groups().get(0).object()).isPresent()
+    return RolloutState.addOnProblem(facts.groups().get(0).object()).isPresent()
         || facts.groups().stream()
             .anyMatch(
                 group ->
@@ -240,7 +221,7 @@ public final class UpgradePlan {
   private void requireHealthyControlPlane() {
     MachineGroup controlPlane = facts.groups().get(0);
     if (!controlPlane.isComplete()) {
-      throw new Failure(
+      throw new UpgradeRejected(
           controlPlane.isManagedControlPlane()
               ? controlPlane.id() + " is not ready."
               : "%s has %d of %d Machines ready."

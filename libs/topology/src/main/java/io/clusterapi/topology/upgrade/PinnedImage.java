@@ -1,9 +1,8 @@
-package io.clusterapi.clusterctl.clusterupgrade;
+package io.clusterapi.topology.upgrade;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.clusterctl.progress.MachineGroup;
 import io.clusterapi.model.ProviderCatalog;
 import java.util.List;
 import java.util.Optional;
@@ -17,19 +16,19 @@ import org.semver4j.Semver;
  *
  * @param path its place in the template's machine spec, as a JSON pointer
  */
-record PinnedImage(String path, String value) {
+public record PinnedImage(String path, String value) {
   private static final String SPEC = "/spec/template/spec";
   private static final Pattern BUILTIN_VERSION = Pattern.compile("builtin\\.[\\w.]+\\.version");
 
   /** Empty when the provider looks the image up by the version. */
-  static Optional<PinnedImage> of(JsonNode template) {
+  public static Optional<PinnedImage> of(JsonNode template) {
     return ProviderCatalog.findPinnedImage(template)
         .map(
             path -> new PinnedImage(path, ProviderCatalog.machineSpec(template).at(path).asText()));
   }
 
   /** The patch that gives the spec of an infrastructure pool this image. */
-  ObjectNode asPatch() {
+  public ObjectNode asPatch() {
     ObjectNode spec = JsonNodeFactory.instance.objectNode();
     int last = path.lastIndexOf('/');
     (last == 0 ? spec : spec.withObject(path.substring(0, last)))

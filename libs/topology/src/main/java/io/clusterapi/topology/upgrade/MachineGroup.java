@@ -1,9 +1,9 @@
-package io.clusterapi.clusterctl.progress;
+package io.clusterapi.topology.upgrade;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.clusterctl.tree.ClusterObjects;
 import io.clusterapi.model.ManagedService;
+import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.WorkerKind;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,7 +27,7 @@ public record MachineGroup(ObjectNode object, List<ObjectNode> machines, boolean
   private static final Pattern MINOR = Pattern.compile("v?([0-9]{1,9}\\.[0-9]{1,9})");
 
   /** The control plane first, then the MachineDeployments and the MachinePools, each by name. */
-  public static List<MachineGroup> of(ClusterObjects cluster) {
+  public static List<MachineGroup> of(ClusterGroups cluster) {
     List<MachineGroup> groups = new ArrayList<>();
     cluster
         .controlPlane()
@@ -68,12 +68,12 @@ public record MachineGroup(ObjectNode object, List<ObjectNode> machines, boolean
   }
 
   /** The group with this {@link #id}. */
-  public static Optional<MachineGroup> find(ClusterObjects cluster, String id) {
+  public static Optional<MachineGroup> find(ClusterGroups cluster, String id) {
     return of(cluster).stream().filter(group -> group.id().equals(id)).findFirst();
   }
 
   private static MachineGroup select(
-      ClusterObjects cluster, ObjectNode object, Predicate<JsonNode> isMember) {
+      ClusterGroups cluster, ObjectNode object, Predicate<JsonNode> isMember) {
     return new MachineGroup(
         object,
         cluster.machines().stream().filter(isMember).toList(),
@@ -81,6 +81,18 @@ public record MachineGroup(ObjectNode object, List<ObjectNode> machines, boolean
             .controlPlane()
             .filter(found -> !found.path("spec").has("machineTemplate"))
             .isPresent());
+  }
+
+  /** Removes from a Machine what no upgrade reads, so that thousands of them fit in memory. */
+  public static ObjectNode strip(ObjectNode machine) {
+    machine.withObjectProperty("metadata").retain("name", "labels", "deletionTimestamp");
+    machine.withObjectProperty("spec").retain("version", "infrastructureRef");
+    ObjectNode status = machine.withObjectProperty("status").retain("nodeInfo", "conditions");
+    status.withObjectProperty("nodeInfo").retain("kubeletVersion");
+    status
+        .withArrayProperty("conditions")
+        .removeIf(one -> !one.path("type").asText().equals("Ready"));
+    return machine;
   }
 
   public static String nameOf(JsonNode object) {
@@ -195,7 +207,7 @@ public record MachineGroup(ObjectNode object, List<ObjectNode> machines, boolean
     return machines.stream()
         .filter(
             machine ->
-                StatusConditions.isTrue(machine, "Ready")
+                Conditions.isTrue(Conditions.read(machine), "Ready")
                     && !machine.path("metadata").has("deletionTimestamp"))
         .toList();
   }

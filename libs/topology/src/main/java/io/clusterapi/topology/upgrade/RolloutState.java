@@ -1,25 +1,26 @@
-package io.clusterapi.clusterctl.clusterupgrade;
+package io.clusterapi.topology.upgrade;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.clusterctl.progress.MachineGroup;
-import io.clusterapi.clusterctl.progress.StatusConditions;
 import io.clusterapi.model.KubeletVersions;
+import io.clusterapi.model.conditions.Conditions;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Tells how far a group is on its way to a version. */
-final class RolloutState {
+public final class RolloutState {
   private RolloutState() {}
 
   /**
    * Describes the remaining work; empty when all Machines of the group are ready at the version.
    */
-  static Optional<String> pending(MachineGroup group, String version) {
+  public static Optional<String> pending(MachineGroup group, String version) {
     if (group.isManagedControlPlane()) {
       return group.isComplete() && !hasOtherVersion(group, version)
           ? Optional.empty()
-          : StatusConditions.problem(group.object(), "Ready")
+          : Conditions.findProblem(group.object(), "Ready")
               .or(() -> Optional.of("the cloud runs " + reported(group)));
     }
     for (ObjectNode machine : group.ready()) {
@@ -41,6 +42,24 @@ final class RolloutState {
                 group.machines().stream()
                     .filter(machine -> !declares(group, machine, version))
                     .count()));
+  }
+
+  /** What the Cluster's topology has yet to apply. Until then, the API takes no new version. */
+  public static Optional<String> pendingTopology(JsonNode cluster) {
+    return Conditions.findProblem(cluster, "TopologyReconciled");
+  }
+
+  /** Why the control plane could not update kube-proxy or CoreDNS. */
+  public static Optional<String> addOnProblem(JsonNode controlPlane) {
+    return Conditions.findProblem(controlPlane, "AddOnsUpToDate");
+  }
+
+  /** The add-ons that a control plane updates after its last Machine. */
+  public static List<String> addOns(JsonNode controlPlane) {
+    JsonNode annotations = controlPlane.at("/metadata/annotations");
+    return Stream.of("kube-proxy", "coredns")
+        .filter(name -> !annotations.has("controlplane.cluster.x-k8s.io/skip-" + name))
+        .toList();
   }
 
   static boolean hasOtherVersion(MachineGroup group, String version) {

@@ -1,19 +1,17 @@
-package io.clusterapi.clusterctl.rollout;
+package io.clusterapi.model.rollout;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.model.Mapper;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.operations.RolloutPolicy;
 import io.clusterapi.model.operations.RolloutPolicyStatus;
-import io.clusterapi.model.rollout.ClusterRollout;
-import io.clusterapi.model.rollout.PendingChange;
-import io.clusterapi.model.rollout.RolloutControls;
-import io.clusterapi.model.rollout.Rollouts;
-import io.clusterapi.model.rollout.StageMember;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -39,6 +37,16 @@ public record Standing(
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean rotating,
     String deferred) {
 
+  /** The JSON form omits empty texts. */
+  public Standing {
+    policy = Objects.toString(policy, "");
+    stage = Objects.toString(stage, "");
+    change = Objects.toString(change, "");
+    version = Objects.toString(version, "");
+    message = Objects.toString(message, "");
+    deferred = Objects.toString(deferred, "");
+  }
+
   /** From the most to the least urgent. The names are those of the output. */
   public enum State {
     Failed,
@@ -53,7 +61,7 @@ public record Standing(
 
   /** What the Cluster tells by itself. */
   public static Standing of(JsonNode cluster) {
-    ObjectMeta metadata = Fleet.metadata(cluster);
+    ObjectMeta metadata = Mapper.value(cluster.path("metadata"), ObjectMeta.class);
     ClusterRollout rollout =
         ClusterRollout.of(metadata.getAnnotations()).orElse(ClusterRollout.IDLE);
     StageMember member = StageMember.of(metadata).orElseGet(StageMember::new);
@@ -77,7 +85,11 @@ public record Standing(
 
   /** Adds what only its policy knows: a skip or a problem. */
   public Standing under(RolloutPolicy own) {
-    if (RolloutControls.isSkipped(RolloutControls.skips(own), cluster, change)) {
+    return under(own, RolloutControls.skips(own));
+  }
+
+  Standing under(RolloutPolicy own, Set<String> skips) {
+    if (RolloutControls.isSkipped(skips, cluster, change)) {
       return in(State.Skipped, "no stage waits for it");
     }
     return Stream.ofNullable(own.getStatus())
@@ -91,7 +103,7 @@ public record Standing(
 
   /** For example "an upgrade of 3 machines to v1.35.3". */
   public String describeChange() {
-    String amount = Words.count(machines, "machine");
+    String amount = machines + (machines == 1 ? " machine" : " machines");
     if (rotating) {
       return "a rotation of credentials";
     }
@@ -109,7 +121,7 @@ public record Standing(
         : this;
   }
 
-  boolean hasBegun() {
+  public boolean hasBegun() {
     return state == State.Rolling || state == State.Failed;
   }
 
@@ -134,10 +146,13 @@ public record Standing(
         default -> State.Held;
       };
     }
+    List<Condition> conditions = Conditions.read(cluster);
     boolean rolls =
         rollout.change() != null
             || member.phase == StageMember.Phase.Rolling
-            || Conditions.isTrue(Conditions.read(cluster), "RollingOut");
+            || Conditions.isTrue(conditions, "RollingOut")
+            || Conditions.isFalse(conditions, "ControlPlaneMachinesUpToDate")
+            || Conditions.isFalse(conditions, "WorkerMachinesUpToDate");
     return rolls ? State.Rolling : State.UpToDate;
   }
 

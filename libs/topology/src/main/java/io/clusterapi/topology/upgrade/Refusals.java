@@ -1,17 +1,17 @@
-package io.clusterapi.clusterctl.clusterupgrade;
+package io.clusterapi.topology.upgrade;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.clusterctl.Failure;
-import io.clusterapi.clusterctl.progress.MachineGroup;
+import io.clusterapi.model.KubeletVersions;
 import io.clusterapi.model.admission.kubeadm.RemovedOptions;
 import io.clusterapi.model.core.WorkerKind;
+import io.clusterapi.topology.upgrade.UpgradeRejected.Field;
 import java.util.List;
 
 /** Finds the reasons why an upgrade must not begin, or could not end. */
 final class Refusals {
-  /** How many minor versions a kubelet may be behind its API server. */
-  private static final int SKEW = 3;
+  /** No cluster is this far behind, and a mistyped version must not cause a plan without end. */
+  private static final int MAX_MINOR_VERSIONS = 50;
 
   private static final String PAUSED = "cluster.x-k8s.io/paused";
   private static final List<String> HOLDS =
@@ -21,41 +21,43 @@ final class Refusals {
 
   private Refusals() {}
 
-  static void check(UpgradeFacts facts, String to) {
+  static void check(UpgradeFacts facts, UpgradeRequest request) {
+    String to = request.to();
     ObjectNode cluster = facts.objects().cluster();
     String id = "Cluster " + MachineGroup.nameOf(cluster);
     requireActive(id, cluster);
     if (facts.objects().controlPlane().isEmpty()) {
-      throw new Failure(
+      throw new UpgradeRejected(
           id + " has no control plane in spec.controlPlaneRef.",
           "Only a KubeadmControlPlane can replace the control plane's Machines.");
     }
     MachineGroup controlPlane = MachineGroup.of(facts.objects()).get(0);
     if (controlPlane.version().isEmpty()) {
-      throw new Failure(
+      throw new UpgradeRejected(
           controlPlane.id() + " has no version yet.", "Wait until the cloud has created it.");
     }
     String running = controlPlane.object().at("/status/version").asText();
     if (controlPlane.mayBeAhead() && !running.isEmpty() && UpgradeRequest.isNewer(running, to)) {
-      throw new Failure(
+      throw new UpgradeRejected(
+          Field.to,
           "%s runs %s, which is newer than %s.".formatted(controlPlane.id(), running, to),
-          "A managed control plane cannot be downgraded. Choose %s or newer with --to."
-              .formatted(running));
+          "A managed control plane cannot be downgraded. Choose %s or newer%s."
+              .formatted(running, request.flag(" with --to")));
     }
-    requireForward(id, facts.declared(), to);
+    requireForward(id, facts.declared(), request);
     for (MachineGroup group : facts.groups()) {
       requireActive(group.id(), group.object());
-      requireForward(group.id(), group.version(), to);
+      requireForward(group.id(), group.version(), request);
       if (group.isPool()
           && !group.declares(to)
           && facts.templates().get(group.id()).at("/spec/refreshPreferences/disable").asBoolean()) {
-        throw new Failure(
+        throw new UpgradeRejected(
             group.id() + " has spec.refreshPreferences.disable in its infrastructure pool.",
             "The upgrade would not replace any Machines. Remove the field.");
       }
       if (!group.version().equals(to)
           && group.object().at("/spec/rollout/strategy/type").asText().equals("OnDelete")) {
-        throw new Failure(
+        throw new UpgradeRejected(
             group.id() + " has spec.rollout.strategy.type OnDelete.",
             "The upgrade would not replace any Machines. Set the type to RollingUpdate.");
       }
@@ -77,7 +79,7 @@ final class Refusals {
     requireActive(id, cluster);
     if (!cluster.at("/spec/controlPlaneRef/kind").asText().equals("KubeadmControlPlane")
         || facts.objects().controlPlane().isEmpty()) {
-      throw new Failure(
+      throw new UpgradeRejected(
           id + " has no KubeadmControlPlane.",
           "Only the etcd of a KubeadmControlPlane can be restored from a snapshot.");
     }
@@ -86,28 +88,38 @@ final class Refusals {
 
   private static void requireActive(String id, JsonNode object) {
     if (object.path("metadata").has("deletionTimestamp")) {
-      throw new Failure(id + " is being deleted.", "");
+      throw new UpgradeRejected(id + " is being deleted.", "");
     }
     if (object.at("/spec/paused").asBoolean()) {
-      throw new Failure(id + " is paused.", "Set its spec.paused to false.");
+      throw new UpgradeRejected(id + " is paused.", "Set its spec.paused to false.");
     }
     if (object.at("/metadata/annotations").has(PAUSED)) {
-      throw new Failure(id + " is paused.", "Remove its annotation " + PAUSED + ".");
+      throw new UpgradeRejected(id + " is paused.", "Remove its annotation " + PAUSED + ".");
     }
   }
 
-  private static void requireForward(String id, String from, String to) {
+  private static void requireForward(String id, String from, UpgradeRequest request) {
+    String to = request.to();
     if (UpgradeRequest.isNewer(from, to)) {
-      throw new Failure(
+      throw new UpgradeRejected(
+          Field.to,
           "%s has version %s, which is newer than %s.".formatted(id, from, to),
-          ("Kubernetes does not support downgrades. Choose %s or newer with --to.\nTo roll back"
+          ("Kubernetes does not support downgrades. Choose %s or newer%s.\nTo roll back"
                   + " to a snapshot, see clusterctl upgrade undo.")
-              .formatted(from));
+              .formatted(from, request.flag(" with --to")));
     }
     if (UpgradeRequest.parse(from).getMajor() != UpgradeRequest.parse(to).getMajor()) {
-      throw new Failure(
+      throw new UpgradeRejected(
+          Field.to,
           "%s has version %s, and %s is a different major version.".formatted(id, from, to),
-          "Kubernetes does not support such an upgrade. Check --to.");
+          "Kubernetes does not support such an upgrade." + request.flag(" Check --to."));
+    }
+    if (UpgradeRequest.minor(to) - UpgradeRequest.minor(from) > MAX_MINOR_VERSIONS) {
+      throw new UpgradeRejected(
+          Field.to,
+          "%s has version %s, which is more than %d minor versions before %s."
+              .formatted(id, from, MAX_MINOR_VERSIONS, to),
+          "Choose an earlier version%s.".formatted(request.flag(" with --to")));
     }
   }
 
@@ -115,7 +127,7 @@ final class Refusals {
     for (RemovedOptions.Use use :
         RemovedOptions.find(controlPlane.at("/spec/kubeadmConfigSpec"), to)) {
       if (!use.onlyInit()) {
-        throw new Failure(
+        throw new UpgradeRejected(
             "KubeadmControlPlane %s has %s in %s."
                 .formatted(MachineGroup.nameOf(controlPlane), use.name(), use.field()),
             "Remove it first: %s, and would not start.".formatted(use.reason()));
@@ -126,7 +138,7 @@ final class Refusals {
   private static void requireNotHeld(JsonNode workers) {
     for (String hold : HOLDS) {
       if (workers.at("/metadata/annotations").has(hold)) {
-        throw new Failure(
+        throw new UpgradeRejected(
             "spec.topology holds back the upgrade of the workers %s."
                 .formatted(workers.path("name").asText()),
             "Remove their annotation " + hold + ".");
@@ -137,12 +149,13 @@ final class Refusals {
   private static void requireWithinSkew(JsonNode machine, String to) {
     String version =
         machine.at("/status/nodeInfo/kubeletVersion").asText(machine.at("/spec/version").asText());
-    if (!version.isEmpty() && UpgradeRequest.minor(to) - UpgradeRequest.minor(version) > SKEW) {
-      throw new Failure(
+    if (!version.isEmpty()
+        && UpgradeRequest.minor(to) - UpgradeRequest.minor(version) > KubeletVersions.MAX_SKEW) {
+      throw new UpgradeRejected(
           "Machine %s runs %s, and no MachineDeployment upgrades it."
               .formatted(MachineGroup.nameOf(machine), version),
           "A kubelet may be at most %d minor versions behind %s. Replace the Machine first."
-              .formatted(SKEW, to));
+              .formatted(KubeletVersions.MAX_SKEW, to));
     }
   }
 }

@@ -1,32 +1,43 @@
-package io.clusterapi.clusterctl.clusterupgrade;
+package io.clusterapi.topology.upgrade;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.clusterctl.ApiClient;
-import io.clusterapi.clusterctl.Failure;
-import io.clusterapi.clusterctl.progress.MachineGroup;
-import io.clusterapi.clusterctl.tree.ClusterObjects;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * All that the plan of an upgrade depends on.
- *
- * @param templates the infrastructure machine templates and infrastructure pools, by the id of
- *     their group
- * @param clusterClass a missing node for a cluster without a topology
- */
-public record UpgradeFacts(
-    ClusterObjects objects, Map<String, ObjectNode> templates, JsonNode clusterClass) {
-  /** Reads the templates and the class of a cluster. */
-  public static UpgradeFacts read(ApiClient api, ClusterObjects objects) {
+/** All that the plan of an upgrade depends on. */
+public final class UpgradeFacts {
+  /** The objects that the user may read. */
+  @FunctionalInterface
+  public interface Source {
+    Optional<ObjectNode> find(String group, String kind, String namespace, String name);
+  }
+
+  private final ClusterGroups objects;
+  private final Source source;
+  private final List<MachineGroup> groups;
+  private final Map<String, ObjectNode> templates = new HashMap<>();
+
+  /** A missing node for a cluster without a topology. */
+  private final JsonNode clusterClass;
+
+  /**
+   * Reads the templates and the class of a cluster.
+   *
+   * @throws UpgradeRejected if one of them does not exist
+   */
+  public UpgradeFacts(ClusterGroups objects, Source source) {
+    this.objects = objects;
+    this.source = source;
     String namespace = objects.cluster().at("/metadata/namespace").asText();
-    Map<String, ObjectNode> templates = new HashMap<>();
-    for (MachineGroup group : MachineGroup.of(objects)) {
+    List<MachineGroup> all = MachineGroup.of(objects);
+    this.groups = all.stream().filter(group -> !group.version().isEmpty()).toList();
+    for (MachineGroup group : all) {
       if (group.isManagedControlPlane()) {
         continue;
       }
@@ -34,44 +45,62 @@ public record UpgradeFacts(
       templates.put(
           group.id(),
           required(
-              api,
               reference.path("apiGroup").asText(),
               reference.path("kind").asText(),
               namespace,
               reference.path("name").asText()));
     }
     JsonNode classRef = objects.cluster().at("/spec/topology/classRef");
-    return new UpgradeFacts(
-        objects,
-        templates,
+    this.clusterClass =
         classRef.isMissingNode()
             ? classRef
             : required(
-                api,
                 "cluster.x-k8s.io",
                 "ClusterClass",
                 classRef.path("namespace").asText(namespace),
-                classRef.path("name").asText()));
+                classRef.path("name").asText());
   }
 
-  private static ObjectNode required(
-      ApiClient api, String group, String kind, String namespace, String name) {
-    return api.typeInGroup(group, kind)
-        .flatMap(type -> api.get(type.apiVersion(), kind, namespace, name))
+  private ObjectNode required(String group, String kind, String namespace, String name) {
+    return source
+        .find(group, kind, namespace, name)
         .orElseThrow(
             () ->
-                new Failure(
+                new UpgradeRejected(
                     "The cluster needs %s %s, which does not exist.".formatted(kind, name),
                     "Create it first."));
   }
 
-  JsonNode topology() {
+  public ClusterGroups objects() {
+    return objects;
+  }
+
+  /** The infrastructure machine templates and infrastructure pools, by the id of their group. */
+  public Map<String, ObjectNode> templates() {
+    return templates;
+  }
+
+  JsonNode clusterClass() {
+    return clusterClass;
+  }
+
+  boolean exists(JsonNode object) {
+    return source
+        .find(
+            object.path("apiVersion").asText().replaceFirst("/.*", ""),
+            object.path("kind").asText(),
+            object.at("/metadata/namespace").asText(),
+            MachineGroup.nameOf(object))
+        .isPresent();
+  }
+
+  public JsonNode topology() {
     return objects.cluster().at("/spec/topology");
   }
 
   /** The groups that declare a version, the control plane first. */
-  List<MachineGroup> groups() {
-    return MachineGroup.of(objects).stream().filter(group -> !group.version().isEmpty()).toList();
+  public List<MachineGroup> groups() {
+    return groups;
   }
 
   /** The Machines that no such group replaces. */
@@ -87,7 +116,7 @@ public record UpgradeFacts(
   }
 
   /** The version that the cluster has, or is on its way to. */
-  String declared() {
+  public String declared() {
     MachineGroup controlPlane = groups().get(0);
     // Only the workers of a managed control plane know the patch release.
     return topology()

@@ -1,7 +1,6 @@
-package io.clusterapi.clusterctl.clusterupgrade;
+package io.clusterapi.topology.upgrade;
 
-import io.clusterapi.clusterctl.Failure;
-import io.clusterapi.clusterctl.progress.MachineGroup;
+import io.clusterapi.topology.upgrade.UpgradeRejected.Field;
 import java.util.Map;
 import java.util.Optional;
 
@@ -24,9 +23,12 @@ record ImageChoice(UpgradeFacts facts, UpgradeRequest request) {
       if (facts.groups().stream()
           .filter(group -> !key.contains(":") || key.startsWith(group.name() + ":"))
           .allMatch(group -> pinned(group).isEmpty())) {
-        throw new Failure(
-            "--image %s matches no machine template that specifies an image.".formatted(key),
-            "Check the group's name, or omit the option.");
+        throw new UpgradeRejected(
+            Field.images,
+            "%s%s matches no machine template that specifies an image."
+                .formatted(request.flag("--image "), key),
+            "Check the group's name, or omit the %s."
+                .formatted(request.commandLine() ? "option" : "image"));
       }
     }
     for (MachineGroup group : facts.groups()) {
@@ -39,7 +41,7 @@ record ImageChoice(UpgradeFacts facts, UpgradeRequest request) {
   private void requireVariable(MachineGroup group, PinnedImage image) {
     if (TopologyImages.replace(facts.topology(), Map.of(image.value(), ""))
         .equals(facts.topology())) {
-      throw new Failure(
+      throw new UpgradeRejected(
           "The ClusterClass gives %s a fixed image:\n  %s: %s"
               .formatted(group.id(), image.field(group), image.value()),
           "Add a patch that sets the field from a variable or from the version.");
@@ -59,10 +61,12 @@ record ImageChoice(UpgradeFacts facts, UpgradeRequest request) {
         .or(() -> image.renamed(version, version).filter(same -> group.isPool()))
         .orElseThrow(
             () ->
-                new Failure(
+                new UpgradeRejected(
+                    Field.images,
                     "The template of %s specifies an image:\n  %s: %s"
                         .formatted(group.id(), image.field(group), image.value()),
-                    "Specify the image for %s with --image %s=IMAGE.".formatted(version, version)));
+                    "Specify the image for %s with %s%s=IMAGE."
+                        .formatted(version, request.flag("--image "), version)));
   }
 
   private Optional<String> given(MachineGroup group, String version) {
@@ -86,9 +90,11 @@ record ImageChoice(UpgradeFacts facts, UpgradeRequest request) {
           && own(other, version).isEmpty()
           && pinned(other).isPresent()
           && !pinned(other).equals(pinned(group))) {
-        throw new Failure(
+        throw new UpgradeRejected(
+            Field.images,
             "%s and %s have different images.".formatted(group.name(), other.name()),
-            "Specify an image for each: --image %s:%s=IMAGE".formatted(other.name(), version));
+            "Specify an image for each: %s%s:%s=IMAGE"
+                .formatted(request.flag("--image "), other.name(), version));
       }
     }
     return Optional.of(request.images().get(version));

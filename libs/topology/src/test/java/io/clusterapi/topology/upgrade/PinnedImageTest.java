@@ -1,4 +1,4 @@
-package io.clusterapi.clusterctl.clusterupgrade;
+package io.clusterapi.topology.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
