@@ -65,14 +65,14 @@ test("a new machine is a change, and a broken machine is trouble", () => {
 test("a cluster is not finished while Reconciling says so", () => {
   const behind = [is("Reconciling", "True", 1, "Reconciling"), is("ControlPlaneMachinesUpToDate", "False", 1, "NotUpToDate")];
   const found = model.summarize(cluster([...RUNNING, ...behind]), NOW);
-  same([found.activity, found.rollout.state], ["Reconciling", "Rolling"]);
+  same(found.activity, "Reconciling");
 });
 
 test("an upgrade shows apart from health, with its progress", () => {
   const rolling = is("RollingOut", "True", 1, "RollingOut");
   const versions = [{ version: "v1.9.0", replicas: 3 }, { version: "v1.10.0+build", replicas: 1 }];
   const status = { controlPlane: { desiredReplicas: 1, replicas: 1, upToDateReplicas: 1 }, workers: { desiredReplicas: 3, replicas: 4, upToDateReplicas: 1, versions } };
-  const found = model.summarize(cluster([...RUNNING, rolling], {}, {}, status), NOW);
+  const found = model.summarize(cluster([...RUNNING, rolling], {}, {}, status), NOW, "", { unfinished: true });
   same([found.health, found.activity, found.oldestVersion, found.version], ["ready", "Upgrading workers, 1 of 3", "v1.9.0", "v1.10.0"]);
 });
 
@@ -90,7 +90,7 @@ test("a cluster named capacity-test is not failing while it is created, nor degr
 
 test("a rollout of Machines with the cluster's version is no upgrade", () => {
   const status = { workers: { versions: [{ version: "v1.10.0-eks-1", replicas: 2 }] } };
-  const found = model.summarize(cluster([...RUNNING, is("RollingOut", "True")], {}, {}, status), NOW, "v1.10");
+  const found = model.summarize(cluster([...RUNNING, is("RollingOut", "True")], {}, {}, status), NOW, "v1.10", { unfinished: true });
   same([found.activity, found.oldestVersion], ["Rolling out", "v1.10"]);
 });
 
@@ -277,12 +277,6 @@ test("a topology scales through its Cluster, and only if nobody has changed that
   ]);
 });
 
-test("without a topology an upgrade changes the control plane first", () => {
-  const root = cluster(RUNNING, { controlPlaneRef: { kind: "KubeadmControlPlane", name: "z" } });
-  const objects = model.indexObjects([object("MachineDeployment", "a", { template: { spec: { version: "v1" } } }), object("KubeadmControlPlane", "z", { version: "v1" })]);
-  same(model.upgrade(root, objects, "v2").map((change) => change.patch.at(-1).path), ["/spec/version", "/spec/template/spec/version"]);
-});
-
 test("a change of one variable keeps the others", () => {
   const root = cluster(RUNNING, { topology: { variables: [{ name: "a", value: 1 }, { name: "b", value: 2 }] } });
   same(model.setVariables(root, [{ name: "a", value: 5 }], new Set(["a"]))[0].patch.at(-1).value, [{ name: "a", value: 5 }, { name: "b", value: 2 }]);
@@ -331,21 +325,20 @@ test("a selector needs all its labels and expressions", () => {
 });
 
 const OPS = "operations.clusterapi.io";
-const held = (name, phase = "Held") => cluster(RUNNING, {}, { name, annotations: {
-  [`${OPS}/rollout-state`]: JSON.stringify({ change: { id: "c1", machines: 3 }, waiting: { message: "waits for stage canary" } }),
-  [`${OPS}/rollout-stage`]: JSON.stringify({ stages: { "team/fleet": "prod" }, phase }),
-} });
+const held = (name, state = "Held") => model.summarize(cluster(RUNNING, {}, { name }), NOW, "", {
+  standing: { policy: "team/fleet", stage: "prod", state, change: "c1", machines: 3 },
+  waiting: { message: "waits for stage canary" },
+  unfinished: true,
+});
 const policy = (skip, status) => object("RolloutPolicy", "fleet", { stages: [{ name: "prod", clusterSelector: {} }] }, [], { annotations: { [`${OPS}/skip`]: skip } }, status);
 
-test("a held cluster is healthy", () => {
-  same(model.summarize(held("shop"), NOW).health, "ready");
-  same(model.placeInRollout(cluster(RUNNING, {}, { annotations: { [`${OPS}/rollout-state`]: "{" } })).state, "UpToDate");
-});
+test("a held cluster is healthy", () => same(held("shop").health, "ready"));
 
-test("of thousands of clusters, a stage lists the failed first, and a skip ends with its change", () => {
-  const rows = [cluster(), ...Array.from({ length: 5000 }, (_, i) => held(`c${i}`))].map((found) => model.summarize(found, NOW));
-  const problems = [{ namespace: "team", name: "c4000", reason: "DeadlineExceeded" }];
-  const { rollouts, others } = model.arrangeRollouts([policy("c7=c1, team/c8=old", { problems })], rows);
+test("of thousands of clusters, a stage lists the failed first, and none whose state is unknown", () => {
+  const free = model.summarize(cluster(), NOW, "", { standing: { state: "UpToDate" } });
+  const unanswered = model.summarize(cluster(RUNNING, {}, { name: "new" }), NOW);
+  const rows = [free, unanswered, ...Array.from({ length: 5000 }, (_, i) => held(`c${i}`, { 7: "Skipped", 4000: "Failed" }[i]))];
+  const { rollouts, others } = model.arrangeRollouts([policy("")], rows);
   same(rollouts[0].stages[0].members.slice(0, 3).map(({ row, state }) => `${row.name} ${state}`), ["c4000 Failed", "c7 Skipped", "c0 Held"]);
   same(others.map(({ row }) => row.name), ["shop"]);
   same(model.search(rows, { q: "stage:team/fleet/prod/" }).length, 5000);
@@ -355,8 +348,9 @@ const { RolloutsScreen } = await import("/page/views/rollouts.js");
 const { render } = await import("/page/lit/lit-html.js");
 
 test("a stage of thousands of clusters draws a few, and a search finds any other", () => {
-  const rows = Array.from({ length: 5000 }, (_, i) => model.summarize(held(`c${i}`), NOW));
-  const screen = new RolloutsScreen({ loaded: true, rows: () => rows, shared: (kind) => ({ loaded: true, items: kind === "RolloutPolicy" ? [policy("")] : [] }) });
+  const rows = Array.from({ length: 5000 }, (_, i) => held(`c${i}`));
+  const rollouts = { loaded: true, policies: new Map([["team/fleet", { summary: { state: "InProgress" } }]]) };
+  const screen = new RolloutsScreen({ loaded: true, rollouts, rows: () => rows, shared: (kind) => ({ loaded: true, items: kind === "RolloutPolicy" ? [policy("")] : [] }) });
   const root = document.createElement("div");
   const links = (query) => {
     render(screen.view({ query }, NOW), root);
@@ -364,6 +358,43 @@ test("a stage of thousands of clusters draws a few, and a search finds any other
   };
   same(links({}).slice(7), ["c7", "4,992 more clusters"]);
   same(links({ q: "c4321" }), ["c4321"]);
+});
+
+const { LiveRollouts } = await import("/page/api/live-rollouts.js");
+
+/** The requests, as numbers of clusters and policies, that each change of a fleet of 1,000 causes. */
+async function countRolloutRequests() {
+  const versioned = (name, resourceVersion = "1") => ({ metadata: { namespace: "team", name, resourceVersion } });
+  const fleet = Array.from({ length: 1000 }, (_, i) => versioned(`c${i}`));
+  let marks = {};
+  let failures = 0;
+  const sent = [];
+  const live = new LiveRollouts(new AbortController().signal, () => {}, async ({ clusters, policies }) => {
+    sent.push([clusters.length, policies.length]);
+    if (failures-- > 0) throw new Error("down");
+    return { clusters: Object.fromEntries(clusters.map((id) => [id, { standing: { state: marks[id] ?? "Held" } }])), policies: { "team/fleet": { marks } } };
+  });
+  const after = async (change, requests) => {
+    change();
+    const pause = () => new Promise((resolve) => setTimeout(resolve, 50));
+    for (let turn = 0; turn < 8 || (sent.length < requests && turn < 200); turn++) await pause();
+    return sent.splice(0);
+  };
+  return [
+    await after(() => live.followClusters(fleet), 2),
+    await after(() => live.followClusters([...fleet]), 0),
+    await after(() => live.followClusters(fleet.with(3, versioned("c3", "2"))), 1),
+    await after(() => {
+      [marks, failures] = [{ "team/c7": "Skipped", "team/unknown": "Skipped" }, 1];
+      live.followPolicies([versioned("fleet")]);
+    }, 3),
+    live.clusters.get("team/c7").standing.state,
+  ];
+}
+const rolloutRequests = await countRolloutRequests();
+
+test("a fleet asks about its rollouts in batches, then only about changes, and repeats a failed request", () => {
+  same(rolloutRequests, [[[500, 0], [500, 0]], [], [[1, 0]], [[0, 1], [0, 1], [1, 0]], "Skipped"]);
 });
 
 test("a skip keeps the others, and an approval covers only what the user saw", () => {

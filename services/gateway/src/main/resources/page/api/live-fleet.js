@@ -1,10 +1,12 @@
 // Follows all Clusters that the user may list, and notices when a service behind them stops.
 import { byName, CORE, OPERATIONS } from "../model/objects.js";
+import { idOf } from "../model/rollouts.js";
 import { orderMarks } from "../model/safeguards.js";
 import { summarize } from "../model/summary.js";
 import { redraw, remember } from "../views/redraw.js";
 import { Collection } from "./collection.js";
 import { CLUSTER, discoverKinds, kindOf, sourceOf } from "./kinds.js";
+import { LiveRollouts } from "./live-rollouts.js";
 import { keepTrying } from "./retry.js";
 
 /** Health also depends on how long a step has taken, so summaries expire. */
@@ -27,13 +29,17 @@ export class LiveFleet {
   constructor(namespaces, signal) {
     Object.assign(this, { namespaces, signal });
     this.#collections = this.#watch(CLUSTER);
+    this.rollouts = new LiveRollouts(signal, () => {
+      this.#rows = undefined;
+      redraw();
+    });
   }
 
   get loaded() {
     return this.#collections.every((collection) => collection.loaded);
   }
 
-  /** The array stays the same until a Cluster changes. @returns {import("../model/summary.js").Summary[]} */
+  /** The array stays the same until a Cluster or a rollout state changes. @returns {import("../model/summary.js").Summary[]} */
   rows(now) {
     if (now - this.#summarizedAt > SUMMARY_MILLIS) {
       this.#summaries = new WeakMap();
@@ -41,8 +47,11 @@ export class LiveFleet {
       this.#rows = undefined;
     }
     this.#rows ??= this.#summarize(now);
+    if (this.loaded) this.#followPolicies(this.shared("RolloutPolicy").items);
     return this.#rows;
   }
+
+  #followPolicies = remember((policies) => this.rollouts.followPolicies(policies));
 
   #ordersByCluster = remember((...lists) => Map.groupBy(lists.flat(), ({ metadata, spec }) => `${metadata.namespace}/${spec.clusterName}`));
 
@@ -68,14 +77,17 @@ export class LiveFleet {
 
   #summarize(now) {
     const versions = new Map(itemsOf(this.#controlPlanes).map((found) => [placeOf(found.kind, found.metadata.namespace, found.metadata.name), found.spec?.version]));
-    return itemsOf(this.#collections).map((cluster) => {
+    const clusters = itemsOf(this.#collections);
+    this.rollouts.followClusters(clusters);
+    return clusters.map((cluster) => {
       const { controlPlaneRef, infrastructureRef, topology } = cluster.spec ?? {};
       const { namespace } = cluster.metadata;
       const version = versions.get(placeOf(controlPlaneRef?.kind, namespace, controlPlaneRef?.name));
+      const state = this.rollouts.clusters.get(idOf(cluster.metadata));
       const known = this.#summaries.get(cluster);
-      if (known && known.version === version) return known.summary;
-      const summary = summarize(cluster, now, version);
-      this.#summaries.set(cluster, { version, summary });
+      if (known && known.version === version && known.state === state) return known.summary;
+      const summary = summarize(cluster, now, version, state);
+      this.#summaries.set(cluster, { version, state, summary });
       [{ apiGroup: CORE, kind: "MachineDeployment" }, controlPlaneRef, infrastructureRef].forEach((reference) => this.#probe(reference, namespace));
       if (!topology) this.#followControlPlanes(controlPlaneRef);
       return summary;

@@ -56,7 +56,7 @@ export class LiveWait {
     for (let asked; asked !== this.#wanted && !this.signal.aborted; ) {
       asked = this.#wanted;
       const began = Date.now();
-      const body = { cluster: this.name, ...(asked.at && { at: asked.at, objects: telling(asked.objects) }) };
+      const body = { cluster: this.name, rollout: true, ...(asked.at && { at: asked.at, objects: telling(asked.objects) }) };
       const wait = await request(this.path, { method: "POST", body, signal: this.signal }).catch((error) => {
         if (![400, 403, 404, 413].includes(error.code)) throw error;
       });

@@ -1,5 +1,5 @@
 // Turns a user's wishes into writes, and puts the API's refusals at the fields of the form.
-import { CORE, follow, isManaged, label, machineGroups, OPERATIONS, versionOf } from "./objects.js";
+import { CORE, follow, isManaged, label, machineGroups, OPERATIONS } from "./objects.js";
 import { withoutField } from "./words.js";
 
 /** @typedef {import("./objects.js").Resource} Resource */
@@ -59,14 +59,6 @@ export function setPaused(cluster, paused) {
   const annotated = `${CORE}/paused` in (cluster.metadata.annotations ?? {});
   const annotation = annotated && !paused ? [{ op: "remove", path: `/metadata/annotations/${CORE}~1paused` }] : [];
   return [patchOf(cluster, [set("/spec/paused", paused), ...annotation])];
-}
-
-/** Without a topology, the control plane comes first: new workers wait until it is stable. */
-export function upgrade(cluster, objects, version) {
-  if (cluster.spec.topology) return cluster.spec.topology.version === version ? [] : [patchOf(cluster, [set("/spec/topology/version", version)])];
-  return machineGroups(cluster, objects)
-    .filter((group) => versionOf(group) !== version)
-    .map((group) => patchOf(group, [set(group.spec.version || isManaged(group) ? "/spec/version" : "/spec/template/spec/version", version)]));
 }
 
 /** Sets the variables with these names, or takes them out. All others stay as they are. */

@@ -1,16 +1,21 @@
-// Reads where clusters and stages stand in a rollout, and makes the annotations that steer it.
-import { condition, isTrue, ofKind, OPERATIONS, selects } from "./objects.js";
+// Arranges the gateway's rollout states for the screen, and makes the annotations that steer it.
+import { condition, ofKind, OPERATIONS, selects } from "./objects.js";
 
 /**
  * @typedef {object} Place a cluster's place in a rollout
  * @property {string} [policy] namespace/name, if exactly one policy governs it
  * @property {string} [stage]
- * @property {keyof CLUSTER_STATES} state
+ * @property {keyof CLUSTER_STATES} [state] absent until the gateway has answered
  * @property {string} change the id of the pending change, or else of the last one
  * @property {number} machines
  * @property {string} [version] the target of an upgrade
  * @property {{reason: string, message: string, until?: string}} [waiting]
+ * @property {string} message what it waits for, or why it failed
+ * @property {boolean} unfinished
  */
+/** @typedef {{standing: Partial<Place>, waiting?: Place["waiting"], unfinished: boolean}} ClusterState */
+/** @typedef {{summary: {state: string, message: string, warning?: string}, marks: Record<string, string>}} PolicyState */
+/** @typedef {{clusters: Record<string, ClusterState>, policies: Record<string, PolicyState>}} RolloutStates the gateway's answer */
 
 const PAUSED = `${OPERATIONS}/paused`;
 const SKIP = `${OPERATIONS}/skip`;
@@ -27,42 +32,23 @@ export const CLUSTER_STATES = {
   UpToDate: { title: "Up to date", tone: "good" },
 };
 const RANKS = Object.fromEntries(Object.keys(CLUSTER_STATES).map((state, rank) => [state, rank]));
-const PROBLEM_STATES = { DeadlineExceeded: "Failed", GateFailed: "Unhealthy" };
+const POLICY_STATES = {
+  Stopped: { title: "Stopped", tone: "bad" },
+  AwaitingApproval: { title: "Awaiting approval", tone: "warn" },
+  Paused: { title: "Paused", tone: "idle" },
+  InProgress: { title: "In progress", tone: "busy" },
+  Complete: { title: "Complete", tone: "good" },
+};
 
 export const idOf = ({ namespace, name }) => `${namespace}/${name}`;
 
-function readAnnotation(cluster, name) {
-  try {
-    return JSON.parse(cluster.metadata.annotations?.[`${OPERATIONS}/${name}`] ?? "{}") ?? {};
-  } catch {
-    return {}; // An older release has let a user write it.
-  }
-}
-
-/** @returns {Place} */
-export function placeInRollout(cluster) {
-  const { change, waiting } = readAnnotation(cluster, "rollout-state");
-  const member = readAnnotation(cluster, "rollout-stage");
-  const stages = Object.entries(member.stages ?? {});
-  const [policy, stage] = stages.length === 1 ? stages[0] : [];
-  const outdated = ["ControlPlaneMachinesUpToDate", "WorkerMachinesUpToDate"].some((type) => condition(cluster, type)?.status === "False");
-  let state = change || outdated || member.phase === "Rolling" || isTrue(cluster, "RollingOut") ? "Rolling" : "UpToDate";
-  if (state === "UpToDate" && condition(cluster, "TopologyReconciled")?.reason === "ReconcileFailed") state = "Blocked";
-  if (waiting) state = ["Checking", "Blocked"].includes(member.phase) ? member.phase : "Held";
-  return { policy, stage, state, waiting, change: change?.id ?? member.change ?? "", machines: change?.machines ?? 0, version: change?.version };
-}
+/** @param {ClusterState} [state] @returns {Place} */
+export const toPlace = ({ standing, waiting, unfinished = false } = {}) => ({ change: "", machines: 0, message: "", ...standing, waiting, unfinished });
 
 export const isPolicyPaused = (policy) => policy.metadata.annotations?.[PAUSED] === "true";
 
-/** @returns {{tone: import("./summary.js").Tone, title: string, message: string}} */
-export function policyState(policy) {
-  const message = ["Ready", "GatesKnown"].map((type) => condition(policy, type)?.message).filter(Boolean).join(". Warning: ");
-  const state = (tone, title) => ({ tone, title, message });
-  if (isTrue(policy, "Stalled")) return state("bad", "Stopped");
-  if (isPolicyPaused(policy)) return state("idle", "Paused");
-  if (isTrue(policy, "Ready")) return state("good", "Complete");
-  return policy.status?.stages?.some(({ phase }) => phase === "AwaitingApproval") ? state("warn", "Awaiting approval") : state("busy", "In progress");
-}
+/** @param {PolicyState} state @returns {{tone: import("./summary.js").Tone, title: string, message: string}} */
+export const describePolicy = ({ summary: { state, message, warning } }) => ({ ...POLICY_STATES[state], message: [message, warning].filter(Boolean).join(". Warning: ") });
 
 /** The name of the stage whose message the policy's own message repeats, if any. */
 export function describedStage(policy) {
@@ -74,41 +60,30 @@ export function describedStage(policy) {
 const skipsOf = ({ metadata }) =>
   (metadata.annotations?.[SKIP] ?? "").split(",").map((entry) => entry.trim()).filter(Boolean).map((entry) => (entry.includes("/") ? entry : `${metadata.namespace}/${entry}`));
 
-/** Returns a function that adds what only the policy knows of a cluster: a skip or a problem. */
-export function judgeBy(policy) {
-  const skips = new Set(policy ? skipsOf(policy) : []);
-  const problems = new Map(policy?.status?.problems?.map((problem) => [idOf(problem), problem]));
-  return (id, { state, change, waiting }) => {
-    if (skips.has(id) || skips.has(`${id}=${change}`)) return { state: "Skipped", message: "no stage waits for it" };
-    const problem = problems.get(id);
-    return problem ? { state: PROBLEM_STATES[problem.reason] ?? "Blocked", message: problem.message } : { state, message: waiting?.message ?? "" };
-  };
-}
-
 /** Sorts the fleet into the stages of its policies. `others` are in none of them. @param {import("./summary.js").Summary[]} rows */
 export function arrangeRollouts(policies, rows) {
   const known = new Set(policies.flatMap((policy) => policy.spec.stages.map(({ name }) => `${idOf(policy.metadata)} ${name}`)));
-  const groups = Map.groupBy(rows, ({ rollout: { policy, stage } }) => (known.has(`${policy} ${stage}`) ? `${policy} ${stage}` : ""));
-  const membersOf = (key, judge) => (groups.get(key) ?? [])
-    .map((row) => ({ row, ...judge(row.id, row.rollout) }))
+  const groups = Map.groupBy(rows.filter(({ rollout }) => rollout.state), ({ rollout: { policy, stage } }) => (known.has(`${policy} ${stage}`) ? `${policy} ${stage}` : ""));
+  const membersOf = (key) => (groups.get(key) ?? [])
+    .map((row) => ({ row, state: row.rollout.state, message: row.rollout.message }))
     .sort((a, b) => RANKS[a.state] - RANKS[b.state] || (a.row.order < b.row.order ? -1 : 1));
-  const stagesOf = (policy, judge) => policy.spec.stages.map((spec) => ({
+  const stagesOf = (policy) => policy.spec.stages.map((spec) => ({
     spec,
     status: policy.status?.stages?.find(({ name }) => name === spec.name) ?? {},
-    members: membersOf(`${idOf(policy.metadata)} ${spec.name}`, judge),
+    members: membersOf(`${idOf(policy.metadata)} ${spec.name}`),
   }));
-  return { rollouts: policies.map((policy) => ({ policy, stages: stagesOf(policy, judgeBy(policy)) })), others: membersOf("", judgeBy()) };
+  return { rollouts: policies.map((policy) => ({ policy, stages: stagesOf(policy) })), others: membersOf("") };
 }
 
-/** The policy, the windows and the pre-flights of a cluster. */
-export function rolloutObjects(cluster, objects) {
-  const place = placeInRollout(cluster);
+/** The policy, the windows and the pre-flights of a cluster. @param {RolloutStates} [states] */
+export function rolloutObjects(cluster, objects, states) {
+  const place = toPlace(states?.clusters[idOf(cluster.metadata)]);
   return {
     place,
-    policy: ofKind(objects, "RolloutPolicy").find(({ metadata }) => idOf(metadata) === place.policy),
+    policy: states?.policies[place.policy],
     windows: ofKind(objects, "MaintenanceWindow").filter(({ spec }) => selects(spec.clusterSelector, cluster)),
     // An automatic check has an owner, and matters only until its change has ended.
-    checks: ofKind(objects, "UpgradeCheck").filter(({ metadata }) => place.state !== "UpToDate" || !metadata.ownerReferences?.length),
+    checks: ofKind(objects, "UpgradeCheck").filter(({ metadata }) => place.unfinished || !metadata.ownerReferences?.length),
   };
 }
 

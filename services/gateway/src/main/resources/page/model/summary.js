@@ -2,7 +2,7 @@
 import { isFault, isOverdue } from "./faults.js";
 import { compareText, condition, isDeleting, isPaused, isTrue, unmet } from "./objects.js";
 import { OWNERS } from "./providers.js";
-import { placeInRollout } from "./rollouts.js";
+import { toPlace } from "./rollouts.js";
 import { cause } from "./words.js";
 
 /** @typedef {"bad" | "warn" | "busy" | "idle" | "good"} Tone */
@@ -92,16 +92,17 @@ function activityOf(cluster, upgrading) {
 /**
  * @param {import("./objects.js").Resource} cluster
  * @param {string} [controlPlaneVersion] a Cluster without a topology names no version itself
+ * @param {import("./rollouts.js").ClusterState} [rolloutState]
  * @returns {Summary}
  */
-export function summarize(cluster, now, controlPlaneVersion = "") {
+export function summarize(cluster, now, controlPlaneVersion = "", rolloutState = undefined) {
   const { namespace, name, labels = {}, creationTimestamp } = cluster.metadata;
   const { controlPlane, workers } = cluster.status ?? {};
   // Workers are upgraded last, so they have the oldest version of the cluster.
   const running = (workers?.versions ?? []).map((found) => releaseOf(found.version));
   const version = cluster.spec?.topology?.version ?? (controlPlaneVersion || (running.at(-1) ?? ""));
-  const rollout = placeInRollout(cluster);
-  const leaving = rollout.state !== "UpToDate" ? running.find((found) => compareText(found, releaseOf(version)) < 0) : undefined;
+  const rollout = toPlace(rolloutState);
+  const leaving = rollout.unfinished ? running.find((found) => compareText(found, releaseOf(version)) < 0) : undefined;
   const upgrading = Boolean(leaving && !rollout.waiting) || unmet(cluster, "TopologyReconciled")?.reason === "ClusterUpgrading";
   const machines = countMachines(controlPlane, workers);
   const verdict = judge(cluster, now);

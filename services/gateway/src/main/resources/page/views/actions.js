@@ -2,16 +2,18 @@
 import { ACCESS_ROLE, ACCESS_ROLES, accessGrantKind, personalKubeconfig } from "../api/access.js";
 import { request } from "../api/http.js";
 import { CLUSTER, CLUSTER_CLASS, kindOf, pathOf, SECRET } from "../api/kinds.js";
+import { LiveUpgrade } from "../api/live-upgrade.js";
 import { Proposal } from "../api/proposal.js";
 import { may } from "../api/rights.js";
 import { html, nothing } from "../lit/lit-html.js";
 import { placeRefusals } from "../model/changes.js";
 import { isDeleting, isPaused, isTrue, machineGroups } from "../model/objects.js";
 import { capitalized } from "../model/words.js";
-import { deleteForm, pauseForm, resumeForm, scaleForm, upgradeForm, variablesForm } from "./change-forms.js";
+import { deleteForm, pauseForm, resumeForm, scaleForm, variablesForm } from "./change-forms.js";
 import { refusals } from "./fields.js";
 import { planView } from "./plan.js";
 import { redraw } from "./redraw.js";
+import { upgradeForm } from "./upgrade-form.js";
 
 function save(name, content) {
   const href = URL.createObjectURL(new Blob([content], { type: "application/octet-stream" }));
@@ -83,7 +85,7 @@ export class Actions {
   }
 
   #begin(makeForm, cluster) {
-    const open = (this.#open = { makeForm, uid: cluster.metadata.uid, draft: new Map(), touched: new Set(), proposal: new Proposal() });
+    const open = (this.#open = { makeForm, uid: cluster.metadata.uid, draft: new Map(), touched: new Set(), proposal: new Proposal(), upgrade: new LiveUpgrade() });
     const reference = cluster.spec.topology?.classRef;
     if (reference && (makeForm === upgradeForm || makeForm === variablesForm)) {
       request(pathOf(CLUSTER_CLASS, reference.namespace || cluster.metadata.namespace, reference.name), { signal: this.signal })

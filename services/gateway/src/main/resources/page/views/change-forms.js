@@ -2,8 +2,8 @@
 import { kindOf } from "../api/kinds.js";
 import { may } from "../api/rights.js";
 import { html, nothing } from "../lit/lit-html.js";
-import { remove, removeLater, scalableGroups, scale, setPaused, setVariables, upgrade } from "../model/changes.js";
-import { compareText, follow, OPERATIONS, versionOf } from "../model/objects.js";
+import { remove, removeLater, scalableGroups, scale, setPaused, setVariables } from "../model/changes.js";
+import { OPERATIONS } from "../model/objects.js";
 import { pendingDeletions } from "../model/safeguards.js";
 import { draftOf, readVariables, variableFields } from "../model/schema-form.js";
 import { field, readCount, variableInput, variableInputs } from "./fields.js";
@@ -34,25 +34,6 @@ export function scaleForm({ cluster, objects, draft, touched }) {
     changes: scale(groups, sizes),
     invitation: "Change a number to see the plan.",
     view: (form) => html`<div class="grid">${groups.map((group) => field(form, { id: group.id, label: group.title, type: "count", hint: hint(group) }))}</div>`,
-  };
-}
-
-/** @returns {ChangeForm} */
-export function upgradeForm({ cluster, objects, draft, clusterClass }) {
-  const { topology, controlPlaneRef } = cluster.spec;
-  const current = topology?.version ?? versionOf(follow(objects, controlPlaneRef) ?? {});
-  const listed = clusterClass?.spec.kubernetesVersions;
-  const newer = listed?.filter((version) => compareText(version, current) > 0);
-  const version = (draft.get("version") ?? "").trim();
-  const hint = `Currently ${current}.${newer?.length === 0 ? " The ClusterClass lists no newer version." : ""}`;
-  const options = newer?.length > 0 ? [["", "Choose a version"], ...newer.map((found) => [found, found])] : undefined;
-  return {
-    verb: "Upgrade",
-    inputs: [{ id: "version", fields: ["spec.topology.version", "spec.version", "spec.template.spec.version"] }],
-    changes: version ? upgrade(cluster, objects, version) : [],
-    invitation: "Specify a version to see the plan.",
-    view: (form) => html`${field(form, { id: "version", label: "Kubernetes version", hint, options })}
-      ${topology ? nothing : html`<p class="muted">This does not change the machine images. If the templates specify an image for a particular version, use <code>clusterctl upgrade cluster</code>.</p>`}`,
   };
 }
 

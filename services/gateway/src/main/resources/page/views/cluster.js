@@ -81,12 +81,12 @@ export class ClusterScreen {
   }
 
   /** The minute is an argument because a long wait changes the verdict. */
-  #analyze = remember((cluster, objects, minute) => {
+  #analyze = remember((cluster, objects, minute, states) => {
     const tree = buildTree(cluster, objects);
     const time = minute * 60_000;
     const summary = summarize(cluster, time, follow(objects, cluster.spec?.controlPlaneRef)?.spec?.version);
     const safeguards = { snapshot: newestSnapshot(cluster, objects), problem: snapshotProblem(cluster, objects), deletions: pendingDeletions(cluster, objects) };
-    return { ...safeguards, rotation: rotationNotice(objects), tree, summary, holds: rolloutObjects(cluster, objects), rollouts: rolloutProgress(tree, objects) };
+    return { ...safeguards, rotation: rotationNotice(objects), tree, summary, holds: rolloutObjects(cluster, objects, states), rollouts: rolloutProgress(tree, objects) };
   });
 
   #domains = remember(domains);
@@ -97,9 +97,9 @@ export class ClusterScreen {
     const { objects } = past ? this.moment : this.live;
     const then = (past && Date.parse(this.moment.at)) || now;
     const cluster = objects.get(`Cluster/${this.name}`);
-    const analysis = cluster && this.#analyze(cluster, objects, Math.floor(then / 60_000));
     if (cluster && (past || this.live.complete)) this.wait.follow(objects, past ? this.moment.at : "");
     const wait = cluster && this.wait.answerAt(past ? this.moment.at : "");
+    const analysis = cluster && this.#analyze(cluster, objects, Math.floor(then / 60_000), wait?.rollout);
     const chosen = query.at ? Date.parse(query.at) || then : undefined;
     this.why.follow(query, chosen);
     this.object = query.object;

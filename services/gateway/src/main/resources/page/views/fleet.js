@@ -87,7 +87,7 @@ export class FleetScreen {
         <div class="actions">
           <a class="button" href="#/safety">Safety</a>
           <a class="button" href="#/certificates">Certificates</a>
-          ${rolloutsLink(loaded ? this.fleet.shared("RolloutPolicy").items : [])}
+          ${rolloutsLink(this.fleet.rollouts.policies)}
           ${mayCreate ? html`<a class="button primary" href="#/new" data-key="n">New cluster</a>` : nothing}
         </div>
       </div>

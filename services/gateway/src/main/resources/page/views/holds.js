@@ -1,7 +1,7 @@
 // Shows what decides when one cluster changes: its stage, its windows and its pre-flights.
 import { html, nothing } from "../lit/lit-html.js";
 import { condition, keyOf } from "../model/objects.js";
-import { policyState } from "../model/rollouts.js";
+import { describePolicy } from "../model/rollouts.js";
 import { capitalized, moment, readable, selectorText } from "../model/words.js";
 import { badge, since } from "./marks.js";
 import { linkWith } from "./navigation.js";
@@ -38,9 +38,9 @@ function checkCard(check, now) {
 /** @param {ReturnType<import("../model/rollouts.js").rolloutObjects>} found */
 export function holdCards({ place, policy, windows, checks }, now) {
   const card = (title, lines) => html`<section class="card holds" aria-label=${title}><h2>${title}</h2><ul class="lines">${lines}</ul></section>`;
-  const state = policy && policyState(policy);
+  const state = policy && describePolicy(policy);
   return html`
-    ${policy ? card("Rollout policy", html`<li><span><a href="#/rollouts">${policy.metadata.name}</a> <small>stage ${place.stage}</small></span>
+    ${policy ? card("Rollout policy", html`<li><span><a href="#/rollouts">${place.policy.split("/")[1]}</a> <small>stage ${place.stage}</small></span>
       ${badge(state)}<span class="muted">${readable(state.message, now)}</span></li>`) : nothing}
     ${windows.length > 0 ? card("Maintenance windows", windows.map((found) => windowLine(found, now))) : nothing}
     ${checks.map((check) => checkCard(check, now))}`;

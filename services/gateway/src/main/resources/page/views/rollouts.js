@@ -2,7 +2,7 @@
 import { repeat } from "../lit/directives/repeat.js";
 import { html, nothing } from "../lit/lit-html.js";
 import { compareText } from "../model/objects.js";
-import { arrangeRollouts, CLUSTER_STATES, describedStage, idOf, policyState } from "../model/rollouts.js";
+import { arrangeRollouts, CLUSTER_STATES, describedStage, describePolicy, idOf } from "../model/rollouts.js";
 import { formatRoute } from "../model/route.js";
 import { TONES } from "../model/state.js";
 import { capitalized, count, moment, readable, selectorText, spaced } from "../model/words.js";
@@ -17,12 +17,16 @@ const MOST_OBJECTS = 20;
 const PHASE_TONES = { Empty: "warn", AwaitingApproval: "warn", Rolling: "busy", Soaking: "busy", Failed: "bad", Complete: "good" };
 const COUNTS = [["upToDate", "up to date", "good"], ["rolling", "rolling", "busy"], ["failed", "failed", "bad"], ["skipped", "skipped", "idle"], ["held", "held", "held"]];
 
-const worstFirst = (policies) =>
-  policies.toSorted((a, b) => TONES.indexOf(policyState(a).tone) - TONES.indexOf(policyState(b).tone) || compareText(idOf(a.metadata), idOf(b.metadata)));
+const byTone = (a, b) => TONES.indexOf(describePolicy(a).tone) - TONES.indexOf(describePolicy(b).tone);
+
+/** The policies whose states the gateway has reported. */
+const worstFirst = (policies, states) => policies
+  .filter(({ metadata }) => states.has(idOf(metadata)))
+  .sort((a, b) => byTone(states.get(idOf(a.metadata)), states.get(idOf(b.metadata))) || compareText(idOf(a.metadata), idOf(b.metadata)));
 
 /** The fleet's link to this screen, with the state of the policy that needs attention most. */
-export function rolloutsLink(policies) {
-  const state = policies.length > 0 ? policyState(worstFirst(policies)[0]) : undefined;
+export function rolloutsLink(states) {
+  const state = states.size > 0 ? describePolicy([...states.values()].sort(byTone)[0]) : undefined;
   return html`<a class="button" href="#/rollouts" data-key="r">Rollouts${state && state.tone !== "good" ? badge(state) : nothing}</a>`;
 }
 
@@ -59,7 +63,7 @@ export class RolloutsScreen {
   }
 
   #arrange = remember((policies, rows, text) => {
-    const { rollouts, others } = arrangeRollouts(worstFirst(policies), rows);
+    const { rollouts, others } = arrangeRollouts(worstFirst(policies, this.fleet.rollouts.policies), rows);
     const fitting = (members) => members.filter(({ row }) => row.words.includes(text));
     const found = rollouts.map(({ policy, stages }) => ({ policy, stages: stages.map((stage) => ({ ...stage, shown: fitting(stage.members) })) }));
     return { rollouts: found.filter(({ policy, stages }) => idOf(policy.metadata).includes(text) || stages.some(({ shown }) => shown.length > 0)), others: fitting(others) };
@@ -70,7 +74,7 @@ export class RolloutsScreen {
     const policies = this.fleet.shared("RolloutPolicy");
     const windows = this.fleet.shared("MaintenanceWindow").items.filter(({ metadata }) => idOf(metadata).includes(text));
     const { rollouts, others } = this.#arrange(policies.items, this.fleet.rows(now), text);
-    const loaded = this.fleet.loaded && policies.loaded;
+    const loaded = this.fleet.loaded && policies.loaded && this.fleet.rollouts.loaded;
     const absence = policies.refusal ? blank("No access", capitalized(policies.refusal)) : blank("No rollout policy", "A RolloutPolicy rolls out a change to clusters in stages, and stops if a cluster fails.");
     return html`<main tabindex="-1" class="rollouts" data-view="rollouts" data-steps aria-busy=${!loaded}>
       <div class="title"><nav aria-label="Breadcrumb"><a href="#/">Fleet</a> /</nav><h1>Rollouts</h1>
@@ -93,7 +97,7 @@ export class RolloutsScreen {
 
   #policy({ policy, stages }, now) {
     const { metadata, status: { startedAt, finishedAt } = {} } = policy;
-    const state = policyState(policy);
+    const state = describePolicy(this.fleet.rollouts.policies.get(idOf(metadata)));
     const when = finishedAt ? `ended ${moment(finishedAt, now)}` : startedAt && `began ${moment(startedAt, now)}`;
     return html`<section class="card policy" data-policy=${idOf(metadata)}>
       <header><h2>${metadata.name} <small>${[metadata.namespace, when].filter(Boolean).join(" · ")}</small></h2>${this.#steering.pauseButton(policy)}</header>

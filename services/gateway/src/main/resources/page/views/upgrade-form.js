@@ -1,0 +1,69 @@
+// The form of an upgrade. The gateway checks the upgrade, and computes its steps and its edits.
+import { html, nothing } from "../lit/lit-html.js";
+import { compareText, follow, versionOf } from "../model/objects.js";
+import { field } from "./fields.js";
+
+/** @typedef {import("../model/objects.js").Resource} Resource */
+/** @typedef {import("../api/live-upgrade.js").UpgradeAnswer} UpgradeAnswer */
+
+/** @param {string} [text] */
+const wordsOf = (text = "") => text.split(/[\s,]+/).filter(Boolean);
+
+/** @param {string} [text] one [GROUP:]VERSION=IMAGE per line */
+function readImages(text = "") {
+  const lines = text.split("\n").filter((line) => line.trim());
+  return Object.fromEntries(lines.map((line) => line.split("=")).map(([key, ...image]) => [key.trim(), image.join("=").trim()]));
+}
+
+/** @param {UpgradeAnswer | undefined} answer */
+function describeAbsentPlan(answer) {
+  if (!answer) return "Checking the upgrade…";
+  if (!answer.plan) return "The upgrade cannot begin. Nothing was changed.";
+  return answer.next ? `The upgrade can continue when this has finished: ${answer.next.waitsFor}` : `The cluster runs ${answer.plan.to} already.`;
+}
+
+/** @param {UpgradeAnswer} answer */
+function steps({ plan, next }) {
+  if (!plan || !next) return nothing;
+  const versions = plan.stages.map(({ version }) => version).join(", then ");
+  const partial = next.changes.length > 0 && !next.complete;
+  return html`${plan.stages.length > 1 ? html`<p>The cluster upgrades to ${versions}.</p>` : nothing}
+    ${partial ? html`<p data-partial><b>This only starts the rollout of ${next.version}.</b> When it has finished, upgrade to ${plan.to} again. <code>clusterctl upgrade cluster</code> takes all steps by itself.</p>` : nothing}
+    ${plan.notes.map((note) => html`<p class="muted">${note}</p>`)}`;
+}
+
+/**
+ * @param {{cluster: Resource, objects: Map<string, Resource>, draft: Map<string, string>, clusterClass?: Resource,
+ *   upgrade: import("../api/live-upgrade.js").LiveUpgrade}} dialog
+ * @returns {import("./change-forms.js").ChangeForm}
+ */
+export function upgradeForm({ cluster, objects, draft, clusterClass, upgrade }) {
+  const { topology, controlPlaneRef } = cluster.spec;
+  const current = topology?.version ?? versionOf(follow(objects, controlPlaneRef) ?? {});
+  /** @type {string[] | undefined} */
+  const listed = clusterClass?.spec.kubernetesVersions;
+  const newer = listed?.filter((version) => compareText(version, current) > 0);
+  const hint = `Currently ${current}.${newer?.length === 0 ? " The ClusterClass lists no newer version." : ""}`;
+  /** @type {[string, string][] | undefined} */
+  const options = newer?.length ? ["", ...newer].map((version) => [version, version || "Choose a version"]) : undefined;
+
+  const to = (draft.get("version") ?? "").trim();
+  const body = { cluster: cluster.metadata.name, to, via: wordsOf(draft.get("via")), images: readImages(draft.get("images")) };
+  const answer = to ? upgrade.follow(cluster.metadata.namespace, body, objects) : undefined;
+  const { rejection, plan } = answer ?? {};
+  const input = rejection?.field === "to" ? "version" : (rejection?.field ?? "");
+  const stages = plan?.stages ?? [];
+  const takesVia = draft.has("via") || stages.length > 1;
+  const takesImages = draft.has("images") || input === "images" || stages.some(({ rollouts }) => rollouts.some(({ image }) => image));
+  return {
+    verb: "Upgrade",
+    inputs: [{ id: "version", fields: ["spec.topology.version", "spec.version", "spec.template.spec.version"] }],
+    errors: new Map(rejection ? [[input, [rejection.message, rejection.fix].filter(Boolean)]] : []),
+    changes: answer?.next?.changes ?? [],
+    invitation: to ? describeAbsentPlan(answer) : "Specify a version to see the plan.",
+    view: (form) => html`${field(form, { id: "version", label: "Kubernetes version", hint, options })}
+      ${takesVia ? field(form, { id: "via", label: "Intermediate versions", hint: "Optional. At most one patch release for each earlier minor version." }) : nothing}
+      ${takesImages ? field(form, { id: "images", label: "Machine images", type: "area", hint: "One VERSION=IMAGE or GROUP:VERSION=IMAGE per line." }) : nothing}
+      ${answer ? steps(answer) : nothing}`,
+  };
+}
