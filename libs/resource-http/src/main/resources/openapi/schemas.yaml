@@ -139,7 +139,8 @@ io.clusterapi:
       machines: [{properties: {action: string, name: string, count: integer, ownerKind: string, ownerName: string, reason: string}}]
       destroys:
         properties:
-          cloud: [{properties: {type: string, id: string, ownerKind: string, ownerName: string}}]
+          cloud: [{properties: {type: string, id: string, ownerKind: string, ownerName: string, detail: string}}]
+          remaining: [{properties: {type: string, id: string, ownerKind: string, ownerName: string, detail: string}}]
           keys: [string]
           newestSnapshot: {properties: {name: string, takenAt: time}}
       notes: [string]
