@@ -41,7 +41,7 @@ public final class KnownConditions {
   private static final String ROLLING_OUT =
       """
       RollingOut: True=RollingOut,RenewalFailed False=NotRollingOut,RolloutHeld Unknown=RollingOutUnknown
-      Reconciling: True=Reconciling,RolloutHeld,Paused,NotYetReported False=AsDeclared,Paused,DeclaredValueDiffers Unknown=MachineRefused,DowngradeHeld,ControlPlaneStalled
+      Reconciling: True=Reconciling,RolloutHeld,Paused,NotYetReported False=AsDeclared,Paused,DeclaredValueDiffers,NetworkNotVerified,NotUpToDate Unknown=MachineRefused,DowngradeHeld,ControlPlaneStalled
       Stalled: True=MachineRefused,DowngradeHeld,ControlPlaneStalled
       """;
 
