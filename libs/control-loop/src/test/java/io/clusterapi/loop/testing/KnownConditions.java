@@ -40,7 +40,7 @@ public final class KnownConditions {
 
   private static final String ROLLING_OUT =
       """
-      RollingOut: True=RollingOut,RenewalFailed False=NotRollingOut,RolloutHeld Unknown=RollingOutUnknown
+      RollingOut: True=RollingOut,RenewalFailed,WaitingForRolloutDecision,RolloutBlocked False=NotRollingOut,RolloutHeld Unknown=RollingOutUnknown
       Reconciling: True=Reconciling,RolloutHeld,Paused,NotYetReported False=AsDeclared,Paused,DeclaredValueDiffers,NetworkNotVerified,NotUpToDate Unknown=MachineRefused,DowngradeHeld,ControlPlaneStalled
       Stalled: True=MachineRefused,DowngradeHeld,ControlPlaneStalled
       """;
@@ -73,7 +73,7 @@ public final class KnownConditions {
               Available: True=Available False=NotReady,WaitingForMinReadySeconds
               Ready: True=Ready False=NotReady Unknown=ReadyUnknown
               UpToDate: True=UpToDate False=NotUpToDate,Updating
-              Updating: True=InPlaceUpdating,InPlaceUpdateFailed False=NotUpdating
+              Updating: True=InPlaceUpdating,InPlaceUpdateFailed,InPlaceUpdateBlocked False=NotUpdating
               FaultFree: False=*
               Stalled: True=MachineRefused
               BootstrapConfigReady: True=* False=* Unknown=*
