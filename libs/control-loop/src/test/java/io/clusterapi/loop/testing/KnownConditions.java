@@ -108,6 +108,7 @@ public final class KnownConditions {
           rows(
               """
               RemediationAllowed: True=RemediationAllowed False=TooManyUnhealthy
+              ReplacementsHealthy: False=ReplacementFailed
               Paused: True=Paused False=NotPaused
               """),
           "KubeadmControlPlane",
