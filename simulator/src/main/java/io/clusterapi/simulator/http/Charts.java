@@ -13,7 +13,10 @@ import java.util.zip.GZIPOutputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
-/** A Helm repository with stand-ins for the charts of the complete flavor. */
+/**
+ * A Helm repository with stand-ins for the charts of the complete flavor, and with an application
+ * that a cluster can have several times.
+ */
 public final class Charts {
   static final String PATH = "/charts/";
 
@@ -32,7 +35,8 @@ public final class Charts {
           new Chart("vsphere-cpi", "1.36.0", "cloud"),
           new Chart("aws-ebs-csi-driver", "2.63.1", "storage"),
           new Chart("azuredisk-csi-driver", "1.34.5", "storage"),
-          new Chart("vsphere-csi", "3.8.1", "storage"));
+          new Chart("vsphere-csi", "3.8.1", "storage"),
+          new Chart("example-app", "1.0.0", "application"));
 
   private Charts() {}
 

@@ -116,6 +116,8 @@ final class WorkloadCluster implements ServedCluster {
             this.changed.run();
           }
         });
+    store.listen(
+        store.revision(), new HelmLedger(around.ledger(), id, name, state.findRegion())::note);
     this.pods =
         new ClusterPods(
             around.vertx(),

@@ -37,8 +37,8 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /**
  * Replaces Helm's child process, which cannot share the virtual clock. It knows only the
- * simulator's charts: it applies their DaemonSet, checks its ownership, and stores revisions in
- * Helm's format. The value {@code failingHook} fails a revision.
+ * simulator's charts: it applies their DaemonSet, checks its ownership, deletes the DaemonSet of the
+ * former chart, and stores revisions in Helm's format. The value {@code failingHook} fails a revision.
  */
 public record HelmStub(KubernetesClient client, String namespace, String release) {
   private static final String OWNER = "meta.helm.sh/release-name";
@@ -99,16 +99,17 @@ public record HelmStub(KubernetesClient client, String namespace, String release
   /** Installs or upgrades the release, and returns the error. */
   public Optional<String> deploy(byte[] archive, String description, boolean fails)
       throws IOException {
-    String manifest = render(archive);
+    String manifest = render(archive).replace("{{ .Release.Name }}", release);
     DaemonSet agent = client.getKubernetesSerialization().unmarshal(manifest, DaemonSet.class);
     agent.getMetadata().setNamespace(namespace);
-    agent.getMetadata().setAnnotations(Map.of(OWNER, release));
+    agent.getMetadata().setAnnotations(Map.of(OWNER, release, "meta.helm.sh/release-namespace", namespace));
     DaemonSet existing = client.resource(agent).get();
     if (existing == null) {
       client.resource(agent).create();
     } else if (!owns(existing)) {
       return Optional.of("invalid ownership metadata");
     }
+    deleteAgentsExcept(agent.getMetadata().getName());
     ObjectNode revision = JsonNodeFactory.instance.objectNode().put("manifest", manifest);
     revision.putObject("config");
     revision
@@ -172,10 +173,14 @@ public record HelmStub(KubernetesClient client, String namespace, String release
   }
 
   private void uninstall() {
-    client.apps().daemonSets().inNamespace(namespace).list().getItems().stream()
-        .filter(this::owns)
-        .forEach(agent -> client.resource(agent).delete());
+    deleteAgentsExcept("");
     listRevisions().forEach(revision -> client.resource(revision).delete());
+  }
+
+  private void deleteAgentsExcept(String kept) {
+    client.apps().daemonSets().inNamespace(namespace).list().getItems().stream()
+        .filter(agent -> owns(agent) && !agent.getMetadata().getName().equals(kept))
+        .forEach(agent -> client.resource(agent).delete());
   }
 
   private boolean owns(DaemonSet agent) {
