@@ -90,7 +90,7 @@ public final class DeletionGuard {
       StoredResource object, List<ObjectUser> direct, Answers answers, boolean forced) {
     List<ObjectUser> users = Stream.concat(direct.stream(), answers.users().stream()).toList();
     boolean retained =
-        RetainedTemplates.canRetain(object)
+        Usage.isRetainable(object.kind(), object.object())
             && (!answers.complete() || (!forced && !users.isEmpty()));
     Optional<String> rejection = DeletionRules.findRejection(object, users, retained);
     if (rejection.isPresent()) {

@@ -5,6 +5,7 @@ import io.clusterapi.loop.persistence.StoredResource;
 import io.clusterapi.model.operations.Protection;
 import io.clusterapi.model.usage.Need;
 import io.clusterapi.model.usage.ObjectUser;
+import io.clusterapi.model.usage.Usage;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -32,18 +33,12 @@ final class DeletionRules {
                   .collect(Collectors.joining(", "))
               + (users.size() > 3 ? ", ... (" + (users.size() - 3) + " more)" : ""));
     }
-    boolean allowed =
-        retained
-            || object
-                .at("/metadata/annotations")
-                .path(Protection.ALLOW_DELETION)
-                .asText()
-                .equals("true");
+    boolean allowed = retained || Usage.isDeletionAllowed(object);
     return users.stream()
         .filter(ObjectUser::guarded)
         .flatMap(
             user ->
-                findMissingStep(user.need(), allowed)
+                user.need().findMissingStep(allowed)
                     .map(
                         step ->
                             describeCluster(user, stored)
@@ -51,19 +46,6 @@ final class DeletionRules {
                                 + step)
                     .stream())
         .findFirst();
-  }
-
-  private static Optional<String> findMissingStep(Need need, boolean allowed) {
-    return switch (need) {
-      case NAMESPACE, FOUNDATION, KEYS ->
-          Optional.of("remove the Cluster's annotation " + Protection.ANNOTATION);
-      case INSTANCES, SAFEGUARD, TEMPLATE ->
-          allowed
-              ? Optional.empty()
-              : Optional.of("annotate it with " + Protection.ALLOW_DELETION + "=true");
-      // A finalizer holds credentials and charts, so that a successor can take their place.
-      case CREDENTIALS, CHART, CLASS -> Optional.empty();
-    };
   }
 
   private static String describeCluster(ObjectUser user, StoredResource used) {

@@ -23,8 +23,6 @@ public final class Holds {
   /** A manifest may list a Secret before its users, so their deletion may be on its way. */
   static final Duration SECRET_WAIT = Duration.ofSeconds(10);
 
-  private static final String FINALIZER_PREFIX = UsageMarks.USED_BY + "-";
-
   private Holds() {}
 
   /** The providers that have a finalizer on an object. */
@@ -34,7 +32,7 @@ public final class Holds {
         .valueStream()
         .map(JsonNode::asText)
         .filter(Holds::isFinalizer)
-        .map(finalizer -> finalizer.substring(FINALIZER_PREFIX.length()))
+        .map(finalizer -> finalizer.substring(UsageMarks.HOLD_PREFIX.length()))
         .toList();
   }
 
@@ -54,7 +52,7 @@ public final class Holds {
             (provider, all) -> {
               if (holding.addAll(
                   all.stream().filter(user -> anyUserCounts || user.keepsSecret()).toList())) {
-                next.withArray("/metadata/finalizers").add(FINALIZER_PREFIX + provider);
+                next.withArray("/metadata/finalizers").add(UsageMarks.HOLD_PREFIX + provider);
               }
             });
     if (!holding.isEmpty()) {
@@ -90,7 +88,7 @@ public final class Holds {
   }
 
   static boolean isFinalizer(String finalizer) {
-    return finalizer.startsWith(FINALIZER_PREFIX);
+    return finalizer.startsWith(UsageMarks.HOLD_PREFIX);
   }
 
   static boolean isDeleting(JsonNode object) {

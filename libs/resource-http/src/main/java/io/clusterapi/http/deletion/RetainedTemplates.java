@@ -1,6 +1,5 @@
 package io.clusterapi.http.deletion;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.loop.persistence.StoredResource;
@@ -15,17 +14,7 @@ import java.util.Optional;
  * 0088). Planners go on using it. Pure.
  */
 public final class RetainedTemplates {
-  private static final String OF_TOPOLOGY = "topology.cluster.x-k8s.io/owned";
-
   private RetainedTemplates() {}
-
-  /** A topology manages its own copies, and the owner of a finalizer must see the deletion. */
-  static boolean canRetain(StoredResource stored) {
-    JsonNode metadata = stored.object().path("metadata");
-    return Usage.isTemplate(stored.kind())
-        && metadata.path("finalizers").isEmpty()
-        && !metadata.path("labels").has(OF_TOPOLOGY);
-  }
 
   public static boolean isRetained(StoredResource stored) {
     return Usage.isTemplate(stored.kind())

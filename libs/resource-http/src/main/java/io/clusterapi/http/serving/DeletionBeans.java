@@ -14,6 +14,7 @@ import io.clusterapi.loop.persistence.ClusterRows;
 import io.clusterapi.loop.persistence.Fence;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.loop.plan.ClusterKey;
+import io.clusterapi.loop.plan.DeletionProtection;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
@@ -67,21 +68,7 @@ class DeletionBeans {
 
   private static Uni<List<UsingCluster>> readPublished(ClusterKey key, ClusterRows rows) {
     return rows.readPublishedClusters(key)
-        .map(all -> all.stream().map(DeletionBeans::toCluster).toList());
-  }
-
-  private static UsingCluster toCluster(ClusterDesired cluster) {
-    Meta meta = cluster.getMeta();
-    return new UsingCluster(
-        meta.getNamespace(),
-        meta.getName(),
-        meta.getLabels(),
-        Protection.isOn(meta.getAnnotations()),
-        meta.getDeletedAt() != null,
-        Stream.of(cluster.getControlPlaneRef(), cluster.getInfrastructureRef())
-            .flatMap(Stream::ofNullable)
-            .map(named -> new UsedObject(named.getKind(), meta.getNamespace(), named.getName()))
-            .toList());
+        .map(all -> all.stream().map(DeletionProtection::toCluster).toList());
   }
 
   private static Map<String, Map<String, String>> namespaceLabels(ClusterRows.Rows rows) {

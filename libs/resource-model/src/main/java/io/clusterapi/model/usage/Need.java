@@ -1,5 +1,8 @@
 package io.clusterapi.model.usage;
 
+import io.clusterapi.model.operations.Protection;
+import java.util.Optional;
+
 /** What an object is to a cluster that uses it. */
 public enum Need {
   NAMESPACE,
@@ -15,5 +18,23 @@ public enum Need {
   CLASS,
   TEMPLATE,
   /** An identity or Secret with which a provider calls its cloud. */
-  CREDENTIALS
+  CREDENTIALS;
+
+  /**
+   * What a user must do before a protected Cluster may lose such an object; empty if nothing.
+   *
+   * @param allowed whether the object has {@link Protection#ALLOW_DELETION}
+   */
+  public Optional<String> findMissingStep(boolean allowed) {
+    return switch (this) {
+      case NAMESPACE, FOUNDATION, KEYS ->
+          Optional.of("remove the Cluster's annotation " + Protection.ANNOTATION);
+      case INSTANCES, SAFEGUARD, TEMPLATE ->
+          allowed
+              ? Optional.empty()
+              : Optional.of("annotate it with " + Protection.ALLOW_DELETION + "=true");
+      // A finalizer holds credentials and charts, so that a successor can take their place.
+      case CREDENTIALS, CHART, CLASS -> Optional.empty();
+    };
+  }
 }

@@ -28,6 +28,20 @@ public record Usage(Need need, String namespace, String cluster, Predicate<Using
     return kind.kind().endsWith("Template");
   }
 
+  /** A topology manages its own copies, and the owner of a finalizer must see the deletion. */
+  public static boolean isRetainable(Kind kind, JsonNode object) {
+    return isTemplate(kind) && object.at("/metadata/finalizers").isEmpty() && !isOfTopology(object);
+  }
+
+  /** Whether a Cluster's topology has created the object, and deletes it. */
+  public static boolean isOfTopology(JsonNode object) {
+    return object.at("/metadata/labels").has("topology.cluster.x-k8s.io/owned");
+  }
+
+  public static boolean isDeletionAllowed(JsonNode object) {
+    return object.at("/metadata/annotations").path(Protection.ALLOW_DELETION).asText().equals("true");
+  }
+
   /** Whether clusters cannot call their cloud without it. A controller identity only restricts. */
   public static boolean isIdentity(Kind kind) {
     return kind.kind().endsWith("Identity") && !kind.kind().endsWith("ControllerIdentity");

@@ -15,6 +15,9 @@ public final class UsageMarks {
    */
   public static final String USED_BY = Groups.OPERATIONS + "/used-by";
 
+  /** With a provider's name, the finalizer that keeps a deleted identity or Secret for it. */
+  public static final String HOLD_PREFIX = USED_BY + "-";
+
   /** The label of a deleted template that is kept for its users. */
   public static final String RETAINED = Groups.OPERATIONS + "/retained";
 

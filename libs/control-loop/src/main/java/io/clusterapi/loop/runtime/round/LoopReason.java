@@ -7,6 +7,7 @@ public enum LoopReason implements Reason {
   OwnerGone,
   OwnerDeleting,
   Orphaned,
+  Retained,
   OwnerVersionRenewed,
   DependantsDone,
   ConditionTurned,

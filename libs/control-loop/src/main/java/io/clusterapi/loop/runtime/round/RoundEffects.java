@@ -7,6 +7,7 @@ import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.loop.plan.RecordMessages;
+import io.clusterapi.loop.runtime.round.DeletionVerdict.Origin;
 import io.clusterapi.loop.runtime.snapshot.ClusterState.LoadedObject;
 import io.clusterapi.loop.runtime.snapshot.ClusterState.LoadedView;
 import io.clusterapi.loop.runtime.snapshot.PublishedState;
@@ -121,7 +122,7 @@ final class RoundEffects {
     if (effect instanceof Effect.Delete delete) {
       String uid = delete.resource().getMetadata().getUid();
       // An object that deletes itself is planned once more, as one that is being deleted.
-      return recordChange(snapshot.delete(uid), delete.because(), uid.equals(cause) ? "" : cause);
+      return delete(uid, Origin.PLANNER, delete.because(), uid.equals(cause) ? "" : cause);
     }
     if (effect instanceof Effect.Send send) {
       send(send);
@@ -146,6 +147,21 @@ final class RoundEffects {
           .put(observe.what(), observe.watchRequest());
     }
     return List.of();
+  }
+
+  /** The only place in which a round deletes an object. */
+  private List<Change> delete(String uid, Origin origin, Note because, String cause) {
+    Optional<LoadedObject> held = snapshot.held(uid);
+    if (held.isEmpty()) {
+      return List.of();
+    }
+    DeletionVerdict verdict = DeletionVerdict.of(held.get().stored(), origin, snapshot);
+    List<Change> changes = new ArrayList<>();
+    verdict.update().ifPresent(update -> changes.addAll(carryOut(update, cause)));
+    if (verdict.deletes()) {
+      changes.addAll(recordChange(snapshot.delete(uid), because, cause));
+    }
+    return changes;
   }
 
   private List<Change> recordChange(Optional<HasMetadata> change, Note because, String cause) {
@@ -194,11 +210,11 @@ final class RoundEffects {
     for (int round = 0; round < PlanningRound.MOST_ROUNDS; round++) {
       List<Change> more = new ArrayList<>();
       for (Dependants.Step step : Dependants.steps(snapshot)) {
-        Optional<HasMetadata> change =
+        String uid = step.object().getMetadata().getUid();
+        more.addAll(
             step.action() == Dependants.Action.DELETE
-                ? snapshot.delete(step.object().getMetadata().getUid())
-                : snapshot.update(step.object());
-        more.addAll(recordChange(change, step.because(), ""));
+                ? delete(uid, Origin.GARBAGE_COLLECTION, step.because(), "")
+                : recordChange(snapshot.update(step.object()), step.because(), ""));
       }
       if (more.isEmpty()) {
         break;
@@ -232,8 +248,9 @@ final class RoundEffects {
               .toList();
       if (others.isEmpty() && gone.takes(held.typed())) {
         changes.addAll(
-            recordChange(
-                snapshot.delete(held.stored().uid()),
+            delete(
+                held.stored().uid(),
+                Origin.GARBAGE_COLLECTION,
                 new Note(LoopReason.OwnerGone, "its owner is gone"),
                 ""));
       }
