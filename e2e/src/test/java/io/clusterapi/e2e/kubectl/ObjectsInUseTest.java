@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.e2e.stack.CloudLedger;
 import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.e2e.stack.RawApi;
 import io.clusterapi.e2e.stack.Settings;
@@ -180,6 +181,107 @@ class ObjectsInUseTest {
   }
 
   @Test
+  void aDeletionThatHasWaitedAsksTheProtectionAgain() throws Exception {
+    create("late");
+    String member = name(cluster.controlPlaneMachines().get(0));
+    List<ObjectNode> pruned = List.of(find("KubeadmControlPlane"), find("AWSCluster"));
+    for (ObjectNode object : pruned) {
+      delete(object, "");
+    }
+    protect(true);
+    ObjectNode workers = find("MachineDeployment");
+    workers.withObject("/metadata/annotations").put(Protection.ALLOW_DELETION, "true");
+    apply(workers);
+    delete(workers, "");
+    cluster.await("no workers", () -> cluster.workerMachines().isEmpty());
+
+    assertStay(List.of(member));
+    for (ObjectNode object : pruned) {
+      assertThat(api.get(path(object)).json().path("status").toString())
+          .contains("The protected Cluster late needs this object");
+    }
+
+    apply(pruned.get(1));
+    protect(false);
+    cluster.await("no control plane", () -> cluster.machines().isEmpty());
+    deleteNamespace();
+  }
+
+  @Test
+  void aNetworkThatHasWaitedStaysAfterItsLastMachine() throws Exception {
+    create("bare");
+    ObjectNode network = find("AWSCluster");
+    delete(network, "");
+    ObjectNode hook =
+        yaml("metadata: {annotations: {pre-terminate.delete.hook.machine.cluster.x-k8s.io/test: ''}}");
+    String member = name(cluster.controlPlaneMachines().get(0));
+    stack.api().patch(TestCluster.CORE, "Machine", "bare", member, hook);
+    delete(find("MachineDeployment"), "");
+    delete(find("KubeadmControlPlane"), "");
+    cluster.await(
+        "the deletion of the control plane",
+        () -> cluster.controlPlaneMachines().get(0).path("metadata").has("deletionTimestamp"));
+    protect(true);
+    hook.withObject("/metadata/annotations").properties().forEach(key -> key.setValue(hook.nullNode()));
+    stack.api().patch(TestCluster.CORE, "Machine", "bare", member, hook);
+    cluster.await("no Machines", () -> cluster.machines().isEmpty());
+    assertStay(List.of());
+
+    assertThat(stack.ledger().history("bare", "subnet")).isNotEmpty().noneMatch(CloudLedger.Entry::isDelete);
+    assertThat(cluster.secret("bare-ca", "tls.key")).isPresent();
+    protect(false);
+    cluster.await("no network", () -> stack.ledger().live("bare").isEmpty());
+    deleteNamespace();
+  }
+
+  @Test
+  void aDeletedClusterLeavesTheTemplatesThatAnotherUses() throws Exception {
+    create("two");
+    TestCluster two = cluster;
+    List<ObjectNode> templates = templates().toList();
+    JsonNode borrowed = find("MachineDeployment").at("/spec/template/spec");
+    ObjectNode account =
+        yaml(
+            """
+            apiVersion: v1
+            kind: Secret
+            metadata:
+              name: account
+              namespace: two
+              ownerReferences: [{apiVersion: %s, kind: Cluster, name: two, uid: %s}]
+            stringData: {AccessKeyID: simulated, SecretAccessKey: simulated}
+            """
+                .formatted(TestCluster.CORE, two.cluster().orElseThrow().at("/metadata/uid")));
+    stack.api().create(account);
+    git.clear();
+    cluster = new TestCluster(stack, "two", "green");
+    git.addAll(cluster.builtIn(1, 0).objects());
+    for (String reference : List.of("infrastructureRef", "bootstrap")) {
+      find("MachineDeployment")
+          .withObject("/spec/template/spec")
+          .set(reference, borrowed.get(reference));
+    }
+    protect(true);
+    sync();
+    cluster.await("a control plane", cluster::isInitialized);
+
+    two.delete();
+    two.awaitGone();
+    cluster.await(
+        "no unused Secret", () -> stack.api().get("v1", "Secret", "two", "account").isEmpty());
+    assertStay(machines(cluster));
+
+    for (ObjectNode template : templates) {
+      assertThat(api.get(path(template)).code()).isEqualTo(404);
+    }
+    assertThat(retained(stack)).map(ObjectsInUseTest::name).containsExactly("two-md-0", "two-md-0");
+    cluster.scaleWorkers(1);
+    cluster.awaitReady(1, 1);
+    protect(false);
+    deleteNamespace();
+  }
+
+  @Test
   void aClassWorksWithItsPrunedTemplates() throws Exception {
     cluster = new TestCluster(stack, "classy", "shop");
     Manifests.read(
@@ -216,6 +318,13 @@ class ObjectsInUseTest {
                 .formatted(name)));
     sync();
     cluster.awaitReady(1, 1);
+  }
+
+  /** Gives the other services some virtual time to learn of it. */
+  private void protect(boolean on) throws Exception {
+    find("Cluster").withObject("/metadata/annotations").put(Protection.ANNOTATION, "" + on);
+    apply(find("Cluster"));
+    Thread.sleep(Duration.ofSeconds(5).toMillis());
   }
 
   private void closeWindow() throws Exception {

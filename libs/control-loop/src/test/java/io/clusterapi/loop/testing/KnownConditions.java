@@ -126,7 +126,7 @@ public final class KnownConditions {
               EtcdDefragmented: False=NotDefragmented
               EtcdClusterHealthy: True=Healthy False=NotHealthy Unknown=HealthUnknown,InspectionFailed,ConnectionDown
               ControlPlaneComponentsHealthy: True=Healthy False=NotHealthy Unknown=HealthUnknown,InspectionFailed,ConnectionDown
-              Deleting: False=NotDeleting True=WaitingForWorkersDeletion,WaitingForMachineDeletion,DeletionCompleted
+              Deleting: False=NotDeleting True=ClusterProtected,WaitingForWorkersDeletion,WaitingForMachineDeletion,DeletionCompleted
               """
                   + ROLLING_OUT
                   + MACHINES

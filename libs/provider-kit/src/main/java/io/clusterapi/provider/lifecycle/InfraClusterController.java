@@ -8,6 +8,7 @@ import io.clusterapi.events.ResourceChanged;
 import io.clusterapi.loop.credential.Logins;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Controller;
+import io.clusterapi.loop.plan.DeletionProtection;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.model.usage.UsageMarks;
@@ -237,6 +238,11 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
 
   private ResourcePlan<C> remove(C object, ClusterSnapshot snapshot, ResourcePlan.Builder<C> plan) {
     if (!Marks.hasFinalizer(object, finalizer())) {
+      return plan.build();
+    }
+    Optional<String> hold = DeletionProtection.findHold(object, snapshot);
+    if (hold.isPresent()) {
+      reportRemoval(object, hold.get(), snapshot);
       return plan.build();
     }
     List<HasMetadata> machines = new ArrayList<>(snapshot.all(machineType()));

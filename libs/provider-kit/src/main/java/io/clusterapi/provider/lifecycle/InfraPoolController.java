@@ -11,6 +11,7 @@ import io.clusterapi.events.PoolInstancesObserved;
 import io.clusterapi.events.PoolLaunch;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Controller;
+import io.clusterapi.loop.plan.DeletionProtection;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.PlanningScope;
 import io.clusterapi.loop.plan.ResourcePlan;
@@ -219,7 +220,10 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
     Optional<String> user =
         request(object, scope.snapshot())
             .filter(request -> !request.getDiscarded() && Marks.hasFinalizer(object, finalizer()))
-            .filter(any -> isIndispensable(object, scope.memory(), scope.snapshot()))
+            .filter(
+                any ->
+                    isIndispensable(object, scope.memory(), scope.snapshot())
+                        || DeletionProtection.findHold(object, scope.snapshot()).isPresent())
             .map(request -> OWNER + " " + request.getMeta().getName());
     UsageMarks.setWaiting(object.getMetadata(), user);
     return user.isPresent();

@@ -64,6 +64,7 @@ public enum ControlPlaneReason implements Reason {
   NotPaused,
   Deleting,
   NotDeleting,
+  ClusterProtected,
   WaitingForWorkersDeletion,
   WaitingForMachineDeletion,
   DeletionCompleted,

@@ -9,6 +9,7 @@ import io.clusterapi.controlplane.planning.machines.MachineRequests;
 import io.clusterapi.controlplane.planning.state.ControlPlaneMachine;
 import io.clusterapi.events.DeletionStage;
 import io.clusterapi.events.WorkersObserved;
+import io.clusterapi.loop.plan.DeletionProtection;
 import io.clusterapi.loop.plan.Operation;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.usage.UsageMarks;
@@ -32,6 +33,10 @@ public final class ControlPlaneRemoval {
     scope.operations().forEach(Operation::forget);
     Optional<WorkersObserved> workers =
         KnownCluster.observed(WorkersObserved.class, scope.snapshot());
+    Optional<String> hold = DeletionProtection.findHold(scope.object(), scope.snapshot());
+    if (hold.isPresent()) {
+      return deleting(ControlPlaneReason.ClusterProtected, hold.get());
+    }
     Optional<String> waiting = waitsForWorkers(scope.cluster(), scope.machines(), workers);
     if (waiting.isPresent()) {
       return deleting(ControlPlaneReason.WaitingForWorkersDeletion, waiting.get());

@@ -4,6 +4,7 @@ import io.clusterapi.events.BootstrapObserved;
 import io.clusterapi.events.Meta;
 import io.clusterapi.events.PoolInstancesObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.loop.plan.DeletionProtection;
 import io.clusterapi.loop.plan.PlanningScope;
 import io.clusterapi.machine.planning.machine.Machines;
 import io.clusterapi.machine.planning.state.ClusterSummary;
@@ -95,7 +96,8 @@ public final class PoolScope extends PlanningScope<MachinePool, PoolMemory> {
         .filter(any -> !isDraining())
         .filter(
             any ->
-                ClusterSummary.of(snapshot()).filter(cluster -> !cluster.deleting()).isPresent());
+                ClusterSummary.of(snapshot()).filter(cluster -> !cluster.deleting()).isPresent())
+        .or(() -> DeletionProtection.findHold(object(), snapshot()));
   }
 
   /**

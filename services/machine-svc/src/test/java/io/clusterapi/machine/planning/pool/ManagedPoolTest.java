@@ -2,6 +2,7 @@ package io.clusterapi.machine.planning.pool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.ControlPlaneObserved;
 import io.clusterapi.events.DeletionStage;
 import io.clusterapi.events.PoolInstance;
@@ -9,9 +10,12 @@ import io.clusterapi.events.PoolInstancesDesired;
 import io.clusterapi.events.ReplicaCounts;
 import io.clusterapi.machine.planning.World;
 import io.clusterapi.model.Groups;
+import io.clusterapi.model.Mapper;
 import io.clusterapi.model.core.MachinePool;
+import io.clusterapi.model.operations.Protection;
 import io.clusterapi.model.rollout.PoolTerms;
 import io.clusterapi.model.usage.UsageMarks;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -115,6 +119,29 @@ class ManagedPoolTest {
                     request -> request.getCapacity() == 2 && request.getReleased().isEmpty()));
 
     assertThat(MachinePoolTest.drains(pool)).isEqualTo(2);
+    assertThat(pool.world.cluster.all(MachinePool.class)).isEmpty();
+  }
+
+  @Test
+  void aDeletionThatHasWaitedAsksTheProtectionAgain() {
+    PoolWorld pool = running(2, "It is the last one");
+    pool.world.delete(pool.pool());
+    pool.settle();
+    ClusterDesired cluster =
+        ClusterDesired.newBuilder(pool.world.cluster.view(ClusterDesired.class).orElseThrow())
+            .build();
+    cluster.getMeta().setAnnotations(Map.of(Protection.ANNOTATION, "true"));
+    pool.world.publish(cluster);
+
+    pool.manage(false, null);
+    pool.settle();
+    assertThat(MachinePoolTest.drains(pool)).isZero();
+    assertThat(pool.condition("Deleting").getMessage()).contains(Protection.ALLOW_DELETION);
+
+    MachinePool allowed = Mapper.copy(pool.pool(), MachinePool.class);
+    allowed.getMetadata().getAnnotations().put(Protection.ALLOW_DELETION, "true");
+    pool.world.apply(allowed);
+    pool.settle();
     assertThat(pool.world.cluster.all(MachinePool.class)).isEmpty();
   }
 
