@@ -279,10 +279,16 @@ public final class Mover {
   }
 
   private MovePlan stop(Plane source, Move move, boolean leaves) {
-    out.accept("Pausing reconciliation in the source");
+    announcePause(out);
     source.hold(move);
     source.settle(move);
     return Departure.read(source, move.namespaces(), move.clusters()).checked(leaves);
+  }
+
+  /** The manuals of releases 0.6 and 0.7 each name one of these lines. */
+  static void announcePause(Consumer<String> out) {
+    out.accept("Stopping the source's work on the clusters");
+    out.accept("Pausing reconciliation in the source");
   }
 
   private void copy(Store source, Plane target, Move move, MovePlan plan) {
@@ -303,6 +309,10 @@ public final class Mover {
       plane.finish(
           move, () -> Departure.read(plane, move.namespaces(), move.clusters()).plan().moved());
     } else {
+      if (!move.givesUp()) {
+        // The manual of release 0.6 names this line.
+        out.accept("Starting the target's work on the clusters");
+      }
       out.accept(
           move.givesUp()
               ? "Removing the copies from the target"

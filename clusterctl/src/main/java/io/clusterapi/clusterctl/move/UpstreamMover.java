@@ -63,7 +63,7 @@ public final class UpstreamMover {
           "This was a dry run. Upstream and the clouds were only read, and the target has removed its copies.");
       return;
     }
-    out.accept("Pausing reconciliation in the source");
+    Mover.announcePause(out);
     Selection paused = upstream.pause(chosen, move, plane);
     stage(move, new Imported(upstream, paused));
     upstream.requireUnchanged(chosen, paused);
@@ -110,7 +110,7 @@ public final class UpstreamMover {
   }
 
   private void sendOut(Move move, List<String> chosen) {
-    out.accept("Pausing reconciliation in the source");
+    Mover.announcePause(out);
     plane.hold(move);
     plane.settle(move);
     PlaneObjects source = PlaneObjects.of(plane);

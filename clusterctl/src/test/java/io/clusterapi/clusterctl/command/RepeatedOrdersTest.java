@@ -113,6 +113,18 @@ class RepeatedOrdersTest extends CommandTest {
   }
 
   @Test
+  void aScheduledSnapshotMakesNoRetryANewRestore() {
+    call(0, RESTORE);
+    set(takeSnapshot("hourly", "v1.33.4"), "/metadata/labels", "operations.clusterapi.io/schedule: a");
+
+    assertThat(call(0, RESTORE)).contains("Nothing has changed", "--again");
+    assertThat(orders()).hasSize(1);
+
+    call(0, RESTORE + " --snapshot hourly");
+    assertThat(orders()).hasSize(2);
+  }
+
+  @Test
   void aTakeOverForANewerSnapshotIsNoRepeat() {
     ending = null;
     call(0, RESTORE + NO_WAIT + " --take-over");

@@ -14,6 +14,7 @@ import io.clusterapi.clusterctl.tree.Ages;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.move.MovingObjects;
+import io.clusterapi.model.operations.EtcdSnapshot;
 import io.clusterapi.model.waiting.Phrases;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -128,7 +129,23 @@ final class RestoreSnapshot implements Runnable {
   /** Whether the options resolve to the snapshot of that restore, or no longer to any. */
   private boolean isRepeatOf(ObjectNode restore, OperationClient client, ObjectNode cluster) {
     return isAsked(restore)
-        && findSnapshot(client, cluster).map(snapshot -> uses(restore, snapshot)).orElse(true);
+        && findSnapshot(client, cluster)
+            .map(snapshot -> uses(restore, snapshot) || hasOnlyScheduledNews(restore, client, cluster))
+            .orElse(true);
+  }
+
+  /** A schedule may take a snapshot between two tries. Only a user's snapshot is a new request. */
+  private boolean hasOnlyScheduledNews(
+      ObjectNode restore, OperationClient client, ObjectNode cluster) {
+    Instant ordered = Instant.parse(restore.at("/metadata/creationTimestamp").asText());
+    List<ObjectNode> newer =
+        listCandidates(client, cluster).stream()
+            .filter(snapshot -> OperationObjects.takenAt(snapshot).isAfter(ordered))
+            .toList();
+    return snapshotName == null
+        && !newer.isEmpty()
+        && newer.stream()
+            .allMatch(snapshot -> snapshot.at("/metadata/labels").has(EtcdSnapshot.SCHEDULE));
   }
 
   /** A newer snapshot may have the name of a deleted one. */
@@ -244,14 +261,17 @@ final class RestoreSnapshot implements Runnable {
   }
 
   private Optional<ObjectNode> findSnapshot(OperationClient client, ObjectNode cluster) {
-    return OperationObjects.findNewest(
-        client.list("EtcdSnapshot").stream()
-            .filter(
-                one ->
-                    snapshotName == null
-                        ? consent.covers(one, cluster) && !OperationObjects.isTakenByRestore(one)
-                        : snapshotName.equals(MovingObjects.name(one)))
-            .toList());
+    return OperationObjects.findNewest(listCandidates(client, cluster));
+  }
+
+  private List<ObjectNode> listCandidates(OperationClient client, ObjectNode cluster) {
+    return client.list("EtcdSnapshot").stream()
+        .filter(
+            one ->
+                snapshotName == null
+                    ? consent.covers(one, cluster) && !OperationObjects.isTakenByRestore(one)
+                    : snapshotName.equals(MovingObjects.name(one)))
+        .toList();
   }
 
   private ObjectNode chooseSnapshot(OperationClient client, ObjectNode cluster) {

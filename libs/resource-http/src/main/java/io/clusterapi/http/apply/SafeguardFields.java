@@ -9,6 +9,7 @@ import io.clusterapi.model.rollout.Rollouts;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -51,10 +52,12 @@ public final class SafeguardFields {
     return removed;
   }
 
-  /** A manifest that replaces the whole object keeps a protection that a command has set. */
-  public static void keepProtection(ObjectNode live, ObjectNode next) {
+  /** A manifest that replaces the whole object keeps a protection that a command has set.
+   * Returns the warning for the user if it does so.
+   */
+  public static Optional<String> keepProtection(ObjectNode live, ObjectNode next) {
     if (!Protection.isOn(live) || next.at("/metadata/annotations").has(Protection.ANNOTATION)) {
-      return;
+      return Optional.empty();
     }
     FieldSet field = ofAnnotations(List.of(Protection.ANNOTATION));
     ManagedFields managed = ManagedFields.of(live);
@@ -64,7 +67,13 @@ public final class SafeguardFields {
       next.withObject("/metadata")
           .withObject("/annotations", JsonNode.OverwriteMode.ALL, false)
           .put(Protection.ANNOTATION, "true");
+      return Optional.of(
+          ("metadata.annotations[%s]: the manifest lacks this annotation, but it is kept, because a"
+                  + " command has set it. To remove the protection, use kubectl annotate, or set"
+                  + " the annotation to false in the manifest")
+              .formatted(Protection.ANNOTATION));
     }
+    return Optional.empty();
   }
 
   /** Takes back the safeguards that a client has assigned to an applier that did not have them. */

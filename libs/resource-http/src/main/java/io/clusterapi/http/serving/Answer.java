@@ -2,6 +2,7 @@ package io.clusterapi.http.serving;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What a request is answered with.
@@ -11,5 +12,9 @@ import java.util.List;
 public record Answer(int code, ObjectNode body, List<String> warnings) {
   public static Answer ok(ObjectNode body) {
     return new Answer(200, body, List.of());
+  }
+
+  Answer withWarning(String warning) {
+    return new Answer(code, body, Stream.concat(warnings.stream(), Stream.of(warning)).toList());
   }
 }

@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -92,6 +93,7 @@ public final class WriteHandler {
     String version = Metadata.text(sent, "resourceVersion");
     String uid = Metadata.text(sent, "uid");
     ObjectNode wanted = toStorage(call, sent);
+    AtomicReference<Optional<String>> kept = new AtomicReference<>(Optional.empty());
     return change(
         call,
         live -> {
@@ -99,7 +101,7 @@ public final class WriteHandler {
           ObjectNode next = onlyOwnPart(call, live, wanted.deepCopy());
           if (!call.isReviewed()) {
             if (uid.isEmpty() && !call.isOfService()) {
-              SafeguardFields.keepProtection(live, next);
+              kept.set(SafeguardFields.keepProtection(live, next));
             }
             ownership(call)
                 .record(live, next, call.manager(), call.path().subresource(), clock.instant());
@@ -107,7 +109,8 @@ public final class WriteHandler {
           return next;
         },
         reason(call, ApiReason.Updated),
-        version.isEmpty() ? PATCH_ATTEMPTS : 1);
+        version.isEmpty() ? PATCH_ATTEMPTS : 1)
+        .map(answer -> kept.get().map(answer::withWarning).orElse(answer));
   }
 
   Uni<Answer> patch(Call call, byte[] body) {

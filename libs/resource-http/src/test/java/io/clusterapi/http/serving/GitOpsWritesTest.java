@@ -71,8 +71,10 @@ class GitOpsWritesTest extends OnApiServer {
         merge(CLUSTER + "?fieldManager=kubectl-annotate", "{\"metadata\":{" + PROTECTED + "}}")
             .text("metadata", "resourceVersion");
 
-    JsonNode replaced =
-        send("PUT", CLUSTER, cluster("\"resourceVersion\":\"" + version + "\"")).body();
+    Reply reply = send("PUT", CLUSTER, cluster("\"resourceVersion\":\"" + version + "\""));
+    JsonNode replaced = reply.body();
+    assertThat(reply.response().headers().allValues("Warning"))
+        .anyMatch(warning -> warning.contains(Protection.ANNOTATION));
     assertThat(Protection.isOn(replaced)).isTrue();
 
     replaced.withObject("/metadata").remove("annotations");

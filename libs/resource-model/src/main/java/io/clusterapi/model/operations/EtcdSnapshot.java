@@ -25,6 +25,9 @@ public class EtcdSnapshot extends CustomResource<EtcdSnapshotSpec, EtcdSnapshotS
   /** Marks a snapshot that was taken before an upgrade. The value begins with the new version. */
   public static final String BEFORE_UPGRADE = Groups.OPERATIONS + "/before-upgrade";
 
+  /** The label that names the schedule that has taken a snapshot. */
+  public static final String SCHEDULE = Groups.OPERATIONS + "/schedule";
+
   @Override
   protected EtcdSnapshotSpec initSpec() {
     return null;

@@ -29,7 +29,7 @@ import java.util.function.Predicate;
  */
 record SnapshotSeries(
     EtcdSnapshotSchedule schedule, KnownCluster cluster, List<EtcdSnapshot> snapshots) {
-  static final String SCHEDULE = Groups.OPERATIONS + "/schedule";
+  static final String SCHEDULE = EtcdSnapshot.SCHEDULE;
   static final String UPGRADE = EtcdSnapshot.BEFORE_UPGRADE;
 
   /** From the start of a snapshot that failed to the start of its successor. */
