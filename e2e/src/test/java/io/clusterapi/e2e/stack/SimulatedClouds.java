@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.LedgerReader;
+import io.clusterapi.simulation.agent.Agent;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -116,6 +117,9 @@ public final class SimulatedClouds implements AutoCloseable {
   /** Makes a query call, and returns its XML. The simulated AWS checks no signature. */
   public String callAws(String region, String service, String form)
       throws IOException, InterruptedException {
+    if (Agent.isInstalled()) {
+      ProtectionInvariant.of(port).addOutsideCall(form);
+    }
     HttpRequest request =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/"))
             .header(

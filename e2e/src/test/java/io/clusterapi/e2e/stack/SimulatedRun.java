@@ -36,6 +36,7 @@ public final class SimulatedRun implements AutoCloseable {
     try {
       T result = work.get();
       DeclaredStateInvariant.ofSimulation().forEach(DeclaredStateInvariant::checkAll);
+      ProtectionInvariant.checkAll();
       return result;
     } catch (TestAbortedException skipped) {
       throw skipped;

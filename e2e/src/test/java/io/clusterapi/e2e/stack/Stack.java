@@ -10,6 +10,7 @@ import io.clusterapi.local.Options;
 import io.clusterapi.simulation.Plane;
 import io.clusterapi.simulation.Simulation;
 import io.clusterapi.simulation.agent.Agent;
+import io.clusterapi.simulation.kernel.Scheduler;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -46,6 +47,12 @@ public final class Stack implements AutoCloseable {
     this.plane = Agent.isInstalled() ? Simulation.current().newPlane(options) : null;
     PromiseInvariant promises =
         plane == null ? null : new PromiseInvariant(plane, Simulation.current().scheduler());
+    if (plane != null) {
+      ProtectionInvariant protection = ProtectionInvariant.of(clouds);
+      Scheduler scheduler = Simulation.current().scheduler();
+      plane.onCommit(
+          (entries, origin) -> entries.forEach(entry -> protection.follow(entry, scheduler.now())));
+    }
     this.local = plane == null ? LocalStack.start(options) : LocalStack.start(options, plane);
     this.api = ApiClient.of(local.kubeconfig());
     this.http = new RawApi(local);
@@ -222,6 +229,9 @@ public final class Stack implements AutoCloseable {
     try {
       if (plane != null && DeclaredStateInvariant.ofSimulation().remove(declaredState)) {
         declaredState.checkAll();
+        if (clouds == local.port(Component.SIMULATOR)) {
+          ProtectionInvariant.end(clouds);
+        }
       }
     } finally {
       events.close();
