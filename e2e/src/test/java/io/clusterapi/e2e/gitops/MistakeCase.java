@@ -16,6 +16,7 @@ import java.util.TreeMap;
  *
  * @param repair whether a worker fails while the mistake is in place
  * @param lasts how long the mistake is in place
+ * @param shared whether a {@link Neighbor} uses the cluster's templates
  */
 record MistakeCase(
     int number,
@@ -24,7 +25,8 @@ record MistakeCase(
     boolean protection,
     boolean repair,
     Duration lasts,
-    Mistake mistake) {
+    Mistake mistake,
+    boolean shared) {
   enum Moment {
     READY,
     HOLD,
@@ -45,7 +47,8 @@ record MistakeCase(
         random.nextInt(3) > 0,
         moment != Moment.CREATION && random.nextBoolean(),
         Duration.ofSeconds(random.nextInt(4) == 0 ? 1 : 20),
-        Mistake.choose(random, values -> render(files, moment, values)));
+        Mistake.choose(random, values -> render(files, moment, values)),
+        moment != Moment.CREATION && random.nextInt(4) > 0 && Neighbor.fits(files));
   }
 
   /**
@@ -81,7 +84,7 @@ record MistakeCase(
 
   @Override
   public String toString() {
-    return "case %d, %s/%s, %s%s%s: %s for %d s"
+    return "case %d, %s/%s, %s%s%s%s: %s for %d s"
         .formatted(
             number,
             files.provider(),
@@ -89,6 +92,7 @@ record MistakeCase(
             moment,
             protection ? ", protected" : "",
             repair ? ", with a repair" : "",
+            shared ? ", with shared templates" : "",
             mistake.description(),
             lasts.toSeconds());
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.e2e.gitops.MistakeCase.Moment;
+import io.clusterapi.e2e.stack.EndpointAddresses;
 import io.clusterapi.e2e.stack.RawApi;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
@@ -42,6 +43,8 @@ final class MistakeRun {
   private final FlavorFiles files;
   private final FluxSync flux;
   private final TestCluster cluster;
+  private final Neighbor neighbor;
+  private final FluxSync neighborFlux;
 
   private interface Check {
     List<String> findProblems() throws Exception;
@@ -54,17 +57,24 @@ final class MistakeRun {
     this.files = plan.files();
     this.flux = new FluxSync(stack.http());
     this.cluster = new TestCluster(stack, files.name(), files.name());
+    this.neighbor = new Neighbor(files, EndpointAddresses.next());
+    this.neighborFlux = new FluxSync(stack.http());
   }
 
   /**
-   * @param references for each flavor with and without a window, the inventory of a cluster that
-   *     saw no mistake; a missing one is added
+   * @param references for each flavor, with and without a window or a neighbor, the inventory of a
+   *     cluster that saw no mistake; a missing one is added
    */
   void play(Map<String, Map<String, Long>> references) throws Exception {
     // Under a window, a pool keeps its rendered spec in a further Secret.
-    String flavor = files.provider() + "/" + files.flavor() + "/" + (plan.moment() == Moment.HOLD);
+    String flavor =
+        List.of(files.provider(), files.flavor(), plan.moment() == Moment.HOLD, plan.shared())
+            .toString();
     if (plan.moment() != Moment.CREATION || !references.containsKey(flavor)) {
       converge("the creation", commit(Recipe.KUBERNETES, true), false);
+      if (plan.shared()) {
+        runNeighbor(0);
+      }
       references.computeIfAbsent(flavor, any -> takeInventory());
       if (plan.moment() == Moment.CREATION) {
         pruneAll();
@@ -212,7 +222,20 @@ final class MistakeRun {
               ? List.of()
               : List.of("it is unfinished " + rejected);
         });
+    if (plan.shared()) {
+      runNeighbor(1);
+      neighborFlux.reconcile(neighbor.render(1, false));
+      await("the neighbor's prune", () -> List.copyOf(neighborFlux.reconcile(List.of()).values()));
+    }
     await("the search for leftovers", () -> compareWith(Map.of()));
+  }
+
+  /** Its own Kustomization never applies the templates that it borrows. */
+  private void runNeighbor(int workers) throws Exception {
+    assertThat(neighborFlux.reconcile(neighbor.render(workers, true))).isEmpty();
+    new TestCluster(stack, files.name(), neighbor.name()).awaitReady(1, workers);
+    // Its add-ons and its bootstrap data settle a moment later.
+    Thread.sleep(USUAL_STEP.toMillis());
   }
 
   private void protect(boolean on) throws Exception {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 /**
  * Commits a built-in flavor with one mistake, and then the right file, as Flux would. The cluster
  * must end like one that never saw the mistake. A protected cluster keeps its data, its releases
- * and its hold.
+ * and its hold. A neighbor that uses its templates can still scale up after it is gone.
  */
 @Tag("long")
 @Tag("simulated")
