@@ -6,6 +6,7 @@ import io.clusterapi.model.core.V1Beta1Condition;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSMachine;
 import io.clusterapi.model.infrastructure.aws.AWSMachineTemplate;
+import io.clusterapi.model.usage.UsageMarks;
 import io.clusterapi.provider.contract.OnSimulator;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.simulator.cloud.Fault;
@@ -65,7 +66,9 @@ class ClusterOnSimulatorTest extends OnSimulator<AwsFixture> {
     run.delete();
     assertThat(live()).isEmpty();
     assertThat(made("instance")).isEqualTo(2);
-    assertThat(run.snapshot().list(AWSMachineTemplate.class)).isEmpty();
+    assertThat(run.snapshot().list(AWSMachineTemplate.class))
+        .as("templates, which the running service removes if no other cluster uses them")
+        .allMatch(template -> template.getMetadata().getLabels().containsKey(UsageMarks.RETAINED));
   }
 
   @Test

@@ -15,6 +15,7 @@ import io.clusterapi.model.infrastructure.azure.AzureCluster;
 import io.clusterapi.model.infrastructure.azure.AzureClusterIdentity;
 import io.clusterapi.model.infrastructure.azure.AzureMachine;
 import io.clusterapi.model.infrastructure.azure.AzureMachineTemplate;
+import io.clusterapi.model.usage.UsageMarks;
 import io.clusterapi.provider.contract.OnSimulator;
 import io.clusterapi.provider.contract.ProviderCluster;
 import io.clusterapi.provider.contract.ProviderRun;
@@ -129,7 +130,9 @@ class ClusterOnSimulatorTest extends OnSimulator<AzureFixture> {
 
     run.delete();
     assertThat(live()).isEmpty();
-    assertThat(run.snapshot().list(AzureMachineTemplate.class)).isEmpty();
+    assertThat(run.snapshot().list(AzureMachineTemplate.class))
+        .as("templates, which the running service removes if no other cluster uses them")
+        .allMatch(template -> template.getMetadata().getLabels().containsKey(UsageMarks.RETAINED));
     assertThat(fixture.secrets().all).isEmpty();
   }
 

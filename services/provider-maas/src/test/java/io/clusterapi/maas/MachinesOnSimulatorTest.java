@@ -6,6 +6,7 @@ import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.infrastructure.maas.MaasMachine;
 import io.clusterapi.model.infrastructure.maas.MaasMachineTemplate;
+import io.clusterapi.model.usage.UsageMarks;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.simulator.cloud.Fault;
 import io.vertx.core.json.JsonArray;
@@ -39,7 +40,9 @@ class MachinesOnSimulatorTest extends MaasOnSimulator {
         .containsEntry(controlPlane.getStatus().hostname, controlPlane.getSpec().providerID);
     assertThat(behindTheName(run)).containsExactly(systemId + "-1");
     run.delete();
-    assertThat(run.snapshot().list(MaasMachineTemplate.class)).isEmpty();
+    assertThat(run.snapshot().list(MaasMachineTemplate.class))
+        .as("templates, which the running service removes if no other cluster uses them")
+        .allMatch(template -> template.getMetadata().getLabels().containsKey(UsageMarks.RETAINED));
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.clusterapi.model.infrastructure.vsphere.VSphereClusterIdentity;
 import io.clusterapi.model.infrastructure.vsphere.VSphereClusterIdentitySpec;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachine;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachineTemplate;
+import io.clusterapi.model.usage.UsageMarks;
 import io.clusterapi.provider.contract.OnSimulator;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.lifecycle.UpstreamObjects;
@@ -190,7 +191,9 @@ class ClusterOnSimulatorTest extends OnSimulator<VSphereFixture> {
         .as("one session for everything")
         .containsEntry("vsphere:Login", 1);
     run.delete();
-    assertThat(run.snapshot().list(VSphereMachineTemplate.class)).isEmpty();
+    assertThat(run.snapshot().list(VSphereMachineTemplate.class))
+        .as("templates, which the running service removes if no other cluster uses them")
+        .allMatch(template -> template.getMetadata().getLabels().containsKey(UsageMarks.RETAINED));
   }
 
   @Test
