@@ -115,7 +115,10 @@ class RepeatedOrdersTest extends CommandTest {
   @Test
   void aScheduledSnapshotMakesNoRetryANewRestore() {
     call(0, RESTORE);
-    set(takeSnapshot("hourly", "v1.33.4"), "/metadata/labels", "operations.clusterapi.io/schedule: a");
+    set(
+        takeSnapshot("hourly", "v1.33.4"),
+        "/metadata/labels",
+        "operations.clusterapi.io/schedule: a");
 
     assertThat(call(0, RESTORE)).contains("Nothing has changed", "--again");
     assertThat(orders()).hasSize(1);

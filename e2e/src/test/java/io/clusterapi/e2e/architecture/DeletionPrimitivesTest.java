@@ -64,7 +64,10 @@ class DeletionPrimitivesTest {
               Set.of("RoundWrites", "PanacheResourceStore", "MoveTransitions", "Transition")),
           new Primitive(PartDriver.class, "delete", Set.of("PartOperations.delete")),
           // Rehearsal and PartSurvey only look resources up.
-          new Primitive(PartRequest.class, "<init>", Set.of("PartGraph", "PartRequest", "Rehearsal", "PartSurvey")));
+          new Primitive(
+              PartRequest.class,
+              "<init>",
+              Set.of("PartGraph", "PartRequest", "Rehearsal", "PartSurvey")));
 
   /** Each method bypasses a guard. */
   static final class Planted {

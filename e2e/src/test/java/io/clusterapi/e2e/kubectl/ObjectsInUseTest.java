@@ -213,7 +213,8 @@ class ObjectsInUseTest {
     ObjectNode network = find("AWSCluster");
     delete(network, "");
     ObjectNode hook =
-        yaml("metadata: {annotations: {pre-terminate.delete.hook.machine.cluster.x-k8s.io/test: ''}}");
+        yaml(
+            "metadata: {annotations: {pre-terminate.delete.hook.machine.cluster.x-k8s.io/test: ''}}");
     String member = name(cluster.controlPlaneMachines().get(0));
     stack.api().patch(TestCluster.CORE, "Machine", "bare", member, hook);
     delete(find("MachineDeployment"), "");
@@ -222,12 +223,16 @@ class ObjectsInUseTest {
         "the deletion of the control plane",
         () -> cluster.controlPlaneMachines().get(0).path("metadata").has("deletionTimestamp"));
     protect(true);
-    hook.withObject("/metadata/annotations").properties().forEach(key -> key.setValue(hook.nullNode()));
+    hook.withObject("/metadata/annotations")
+        .properties()
+        .forEach(key -> key.setValue(hook.nullNode()));
     stack.api().patch(TestCluster.CORE, "Machine", "bare", member, hook);
     cluster.await("no Machines", () -> cluster.machines().isEmpty());
     assertStay(List.of());
 
-    assertThat(stack.ledger().history("bare", "subnet")).isNotEmpty().noneMatch(CloudLedger.Entry::isDelete);
+    assertThat(stack.ledger().history("bare", "subnet"))
+        .isNotEmpty()
+        .noneMatch(CloudLedger.Entry::isDelete);
     assertThat(cluster.secret("bare-ca", "tls.key")).isPresent();
     protect(false);
     cluster.await("no network", () -> stack.ledger().live("bare").isEmpty());

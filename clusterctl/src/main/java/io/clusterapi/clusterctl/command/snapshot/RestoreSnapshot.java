@@ -130,7 +130,9 @@ final class RestoreSnapshot implements Runnable {
   private boolean isRepeatOf(ObjectNode restore, OperationClient client, ObjectNode cluster) {
     return isAsked(restore)
         && findSnapshot(client, cluster)
-            .map(snapshot -> uses(restore, snapshot) || hasOnlyScheduledNews(restore, client, cluster))
+            .map(
+                snapshot ->
+                    uses(restore, snapshot) || hasOnlyScheduledNews(restore, client, cluster))
             .orElse(true);
   }
 

@@ -52,8 +52,9 @@ public final class SafeguardFields {
     return removed;
   }
 
-  /** A manifest that replaces the whole object keeps a protection that a command has set.
-   * Returns the warning for the user if it does so.
+  /**
+   * A manifest that replaces the whole object keeps a protection that a command has set. Returns
+   * the warning for the user if it does so.
    */
   public static Optional<String> keepProtection(ObjectNode live, ObjectNode next) {
     if (!Protection.isOn(live) || next.at("/metadata/annotations").has(Protection.ANNOTATION)) {

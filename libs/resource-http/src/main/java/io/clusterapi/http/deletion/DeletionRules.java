@@ -38,7 +38,9 @@ final class DeletionRules {
         .filter(ObjectUser::guarded)
         .flatMap(
             user ->
-                user.need().findMissingStep(allowed)
+                user
+                    .need()
+                    .findMissingStep(allowed)
                     .map(
                         step ->
                             describeCluster(user, stored)

@@ -1,7 +1,5 @@
 package io.clusterapi.http.serving;
 
-import io.clusterapi.events.ClusterDesired;
-import io.clusterapi.events.Meta;
 import io.clusterapi.events.ResourceChanged;
 import io.clusterapi.http.InternalCall;
 import io.clusterapi.http.ServiceClient;
@@ -19,7 +17,6 @@ import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.UsedObject;
-import io.clusterapi.model.operations.Protection;
 import io.clusterapi.model.usage.ObjectUser;
 import io.clusterapi.model.usage.UsingCluster;
 import io.smallrye.mutiny.Uni;
@@ -34,7 +31,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 
 /** Connects the guard of deletions to the store and to the other services. */

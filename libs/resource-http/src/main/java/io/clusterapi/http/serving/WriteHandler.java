@@ -95,21 +95,21 @@ public final class WriteHandler {
     ObjectNode wanted = toStorage(call, sent);
     AtomicReference<Optional<String>> kept = new AtomicReference<>(Optional.empty());
     return change(
-        call,
-        live -> {
-          Metadata.checkPreconditions(call.kind(), live, version, uid);
-          ObjectNode next = onlyOwnPart(call, live, wanted.deepCopy());
-          if (!call.isReviewed()) {
-            if (uid.isEmpty() && !call.isOfService()) {
-              kept.set(SafeguardFields.keepProtection(live, next));
-            }
-            ownership(call)
-                .record(live, next, call.manager(), call.path().subresource(), clock.instant());
-          }
-          return next;
-        },
-        reason(call, ApiReason.Updated),
-        version.isEmpty() ? PATCH_ATTEMPTS : 1)
+            call,
+            live -> {
+              Metadata.checkPreconditions(call.kind(), live, version, uid);
+              ObjectNode next = onlyOwnPart(call, live, wanted.deepCopy());
+              if (!call.isReviewed()) {
+                if (uid.isEmpty() && !call.isOfService()) {
+                  kept.set(SafeguardFields.keepProtection(live, next));
+                }
+                ownership(call)
+                    .record(live, next, call.manager(), call.path().subresource(), clock.instant());
+              }
+              return next;
+            },
+            reason(call, ApiReason.Updated),
+            version.isEmpty() ? PATCH_ATTEMPTS : 1)
         .map(answer -> kept.get().map(answer::withWarning).orElse(answer));
   }
 

@@ -39,7 +39,11 @@ public record Usage(Need need, String namespace, String cluster, Predicate<Using
   }
 
   public static boolean isDeletionAllowed(JsonNode object) {
-    return object.at("/metadata/annotations").path(Protection.ALLOW_DELETION).asText().equals("true");
+    return object
+        .at("/metadata/annotations")
+        .path(Protection.ALLOW_DELETION)
+        .asText()
+        .equals("true");
   }
 
   /** Whether clusters cannot call their cloud without it. A controller identity only restricts. */

@@ -20,9 +20,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides a deletion in a planning round by what would be lost (ADR 0094). A round sees one cluster,
- * so it only marks an object that other clusters may use. The service's watch of marked objects
- * then asks for their users. Pure.
+ * Decides a deletion in a planning round by what would be lost (ADR 0094). A round sees one
+ * cluster, so it only marks an object that other clusters may use. The service's watch of marked
+ * objects then asks for their users. Pure.
  *
  * @param update a change to make first
  * @param deletes whether the object is then deleted
@@ -48,7 +48,11 @@ record DeletionVerdict(Optional<Effect.Update> update, boolean deletes) {
       ObjectNode retained = withoutOwners(stored);
       retained.withObject("/metadata/labels").put(UsageMarks.RETAINED, "true");
       return new DeletionVerdict(
-          update(stored, retained, LoopReason.Retained, "it is deleted with its owner, as soon as no cluster uses it"),
+          update(
+              stored,
+              retained,
+              LoopReason.Retained,
+              "it is deleted with its owner, as soon as no cluster uses it"),
           false);
     }
     if (isProtected(stored, origin, snapshot)) {

@@ -205,7 +205,11 @@ class GuardedDeletionTest {
   }
 
   private static Reference reference(Kind kind) {
-    return Reference.newBuilder().setApiGroup(kind.group()).setKind(kind.kind()).setName("c1").build();
+    return Reference.newBuilder()
+        .setApiGroup(kind.group())
+        .setKind(kind.kind())
+        .setName("c1")
+        .build();
   }
 
   private static HasMetadata object(Kind kind, String name) {

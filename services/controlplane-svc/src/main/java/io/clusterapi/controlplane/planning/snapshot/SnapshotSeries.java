@@ -4,7 +4,6 @@ import io.clusterapi.controlplane.planning.cluster.KnownCluster;
 import io.clusterapi.controlplane.planning.cluster.Labels;
 import io.clusterapi.controlplane.planning.cluster.Metadata;
 import io.clusterapi.loop.plan.ClusterSnapshot;
-import io.clusterapi.model.Groups;
 import io.clusterapi.model.conversion.Durations;
 import io.clusterapi.model.operations.EtcdSnapshot;
 import io.clusterapi.model.operations.EtcdSnapshotSchedule;

@@ -95,8 +95,7 @@ public final class PoolScope extends PlanningScope<MachinePool, PoolMemory> {
         .map(PoolTerms::keptBecause)
         .filter(any -> !isDraining())
         .filter(
-            any ->
-                ClusterSummary.of(snapshot()).filter(cluster -> !cluster.deleting()).isPresent())
+            any -> ClusterSummary.of(snapshot()).filter(cluster -> !cluster.deleting()).isPresent())
         .or(() -> DeletionProtection.findHold(object(), snapshot()));
   }
 
