@@ -9,11 +9,13 @@ import static io.clusterapi.model.move.MovingObjects.uid;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.Schemas;
+import io.clusterapi.model.addons.ReleaseAdoption;
 import io.clusterapi.model.admission.AdmissionRefused;
 import io.clusterapi.model.admission.gate.Admission;
 import io.clusterapi.model.conversion.Conversion;
@@ -69,6 +71,14 @@ final class Imported implements Store {
     Fitness.dropOtherOwners(objects);
     upstream.resumeCopies(objects);
     objects.ofKind("Machine").forEach(this::noteTemplate);
+    // Upstream's add-on provider lets Helm name its releases.
+    objects
+        .ofKind("Cluster")
+        .forEach(
+            cluster ->
+                cluster
+                    .withObject("/metadata/annotations")
+                    .putIfAbsent(ReleaseAdoption.ADOPT_GENERATED, TextNode.valueOf("true")));
     objects.all().forEach(this::admit);
     Refusal.ifAny(objects.problems());
     KubeadmSpelling.spellAsWeDo(objects);

@@ -78,6 +78,10 @@ class UpstreamMoverTest {
     assertTakenOver();
     assertThat(ours("Cluster", "web").at("/metadata/uid"))
         .isEqualTo(web.get("Cluster", "web").at("/metadata/uid"));
+    assertThat(
+            MovingObjects.annotation(
+                ours("Cluster", "web"), "addons.clusterapi.io/adopt-generated-releases"))
+        .isEqualTo("true");
     assertThat(plane.keys())
         .contains("AWSClusterStaticIdentity prod", "Secret capa-system/prod", "Secret team/audit")
         .doesNotContain("Secret team/unrelated");

@@ -13,13 +13,16 @@ import io.clusterapi.cluster.chart.ReleaseChange;
 import io.clusterapi.cluster.chart.Repositories;
 import io.clusterapi.cluster.planning.addon.HelmWork;
 import io.clusterapi.cluster.planning.addon.HelmWork.Place;
+import io.clusterapi.cluster.planning.state.StoredJson;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.embedded.test.ChartServer;
 import io.clusterapi.embedded.test.TunnelProxy;
 import io.clusterapi.http.outbound.HttpClients;
+import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.Manifests;
+import io.clusterapi.model.operations.Protection;
 import io.clusterapi.workload.WorkloadClients;
 import io.clusterapi.workload.WorkloadConnection;
 import io.clusterapi.workload.api.WorkloadSettings;
@@ -60,6 +63,10 @@ class RealHelmTest {
 
   private static final Place DEMO = new Place("add-ons", "demo");
 
+  private static final String WANTED = "labels: {demo: wanted}";
+  private static final String PROTECTED = "annotations: {" + Protection.ANNOTATION + ": 'true'}";
+  private static final String ALLOWED = "annotations: {" + Protection.ALLOW_DELETION + ": 'true'}";
+
   @TempDir Path folder;
   @TempDir Path temporary;
   private final Vertx vertx = Vertx.vertx();
@@ -67,6 +74,10 @@ class RealHelmTest {
   private WorkloadConnection workload;
   private String kubeconfig;
   private HelmProcess helm;
+  private String clusterMetadata = "";
+  private String releaseMetadata = "";
+  private Place owned;
+  private HelmWork.Verdict verdict = new HelmWork.Verdict(null, true);
 
   @Test
   void aReleaseSurvivesACrashAndBadChartsMeetTheirLimits() throws Exception {
@@ -110,6 +121,9 @@ class RealHelmTest {
 
       uninstall(DEMO, null);
       assertThat(records.findLast()).as("a release that another object deployed").isPresent();
+      askAgainBeforeAnUninstall(records);
+      guardAgainstAnotherChart(server, charts, records);
+      keepTheObjectsOfAnInterruptedUninstall(server, charts, records);
       uninstall(DEMO, DEMO);
       removeAFailedInstall(charts, records);
       assertThat(server.ok("get", "configmaps,secrets", "-nadd-ons", "-oname")).isEmpty();
@@ -137,6 +151,73 @@ class RealHelmTest {
     assertThat(records.findLast().map(HelmRecords.Revision::status)).contains("pending-install");
   }
 
+  private void askAgainBeforeAnUninstall(HelmRecords records) {
+    String storedByRelease07 =
+        """
+        {"chart": "demo", "restores": 0, "obsolete": [%1$s], "place": %1$s, "deployed": %1$s}
+        """
+            .formatted(StoredJson.text(DEMO));
+    assertThatThrownBy(
+            () -> run(inputs(""), StoredJson.read(storedByRelease07, HelmWork.Change.class)))
+        .hasMessageContaining("the management plane was upgraded");
+    for (String changedMeanwhile : List.of(PROTECTED, WANTED)) {
+      clusterMetadata = changedMeanwhile;
+      assertThatThrownBy(() -> uninstall(DEMO, DEMO)).hasMessageContaining("planned again");
+    }
+    assertThat(records.findLast().orElseThrow().isDeployed()).isTrue();
+  }
+
+  /** Version 9 is published as demo, but its Chart.yaml has another name. */
+  private void guardAgainstAnotherChart(
+      RealApiServer server, ChartServer charts, HelmRecords records) throws Exception {
+    charts.publish("other", "9.0.0", SETTINGS.replace("demo", "other"));
+    clusterMetadata = WANTED;
+    assertThatThrownBy(() -> deploy("9.0.0", ""))
+        .hasMessageContaining("replace chart demo with chart other")
+        .hasMessageContaining("no HelmChartProxy manages it");
+    owned = DEMO;
+    verdict = new HelmWork.Verdict(null, false);
+    assertThatThrownBy(() -> deploy("9.0.0", "")).hasMessageContaining("planned again");
+    verdict = new HelmWork.Verdict(null, true);
+    clusterMetadata = WANTED + ", " + PROTECTED;
+    assertThatThrownBy(() -> deploy("9.0.0", "")).hasMessageContaining("is protected");
+    assertThat(records.findLast().orElseThrow().number()).isEqualTo(3);
+
+    // A failed attempt with another chart leaves the deployed chart as the one at stake.
+    releaseMetadata = ALLOWED;
+    charts.publish("other", "9.1.0", SETTINGS.replace("demo", "a, namespace: missing"));
+    assertThatThrownBy(() -> deploy("9.1.0", "")).hasMessageContaining("missing");
+    assertThat(records.readChartName(records.findLast().orElseThrow())).isEqualTo("other");
+    releaseMetadata = "";
+    assertThatThrownBy(() -> deploy("9.0.0", "")).hasMessageContaining("is protected");
+
+    releaseMetadata = ALLOWED;
+    deploy("9.0.0", "");
+    assertThat(server.ok("get", "configmaps", "-nadd-ons", "-oname").strip())
+        .isEqualTo("configmap/other");
+    releaseMetadata = "";
+    clusterMetadata = WANTED;
+  }
+
+  private void keepTheObjectsOfAnInterruptedUninstall(
+      RealApiServer server, ChartServer charts, HelmRecords records) throws Exception {
+    String hook =
+        SETTINGS.replace("demo", "a, namespace: missing, annotations: {helm.sh/hook: pre-delete}");
+    charts.publish("2.2.0", SETTINGS + "---\n" + hook);
+    deploy("2.2.0", "");
+    String[] readUid = {"get", "configmap", "demo", "-nadd-ons", "-ojsonpath={.metadata.uid}"};
+    String uid = server.ok(readUid);
+    clusterMetadata = "";
+    assertThatThrownBy(() -> uninstall(DEMO, DEMO)).hasMessageContaining("cannot uninstall");
+    assertThat(records.findLast().orElseThrow().status()).isEqualTo("uninstalling");
+
+    clusterMetadata = WANTED + ", " + PROTECTED;
+    deploy("2.0.0", "");
+    assertThat(server.ok(readUid)).isEqualTo(uid);
+    clusterMetadata = "";
+    owned = null;
+  }
+
   private void removeAFailedInstall(ChartServer charts, HelmRecords records) throws Exception {
     charts.publish("2.1.0", SETTINGS + "---\n" + SETTINGS.replace("demo", "a, namespace: missing"));
     assertThatThrownBy(() -> deploy("2.1.0", "")).hasMessageContaining("missing");
@@ -148,15 +229,24 @@ class RealHelmTest {
     Place generated = new Place("add-ons", "demo-1798900000");
     deploy("2.0.0", "", generated, null);
     HelmRecords records = workload.helmRecords(generated.namespace(), generated.name());
-    HelmWork.Search contested = new HelmWork.Search(List.of(), true);
+    HelmWork.Search contested = new HelmWork.Search(List.of(), true, true, null);
     assertThat(deploy("2.0.0", "", DEMO, contested))
         .as("by its own mark")
         .isEqualTo(generated.name());
     records.markWriter(records.findLast().orElseThrow(), "another");
     assertThatThrownBy(() -> deploy("2.0.0", "", DEMO, contested))
         .hasMessageContaining("set spec.releaseName");
-    assertThat(deploy("2.0.0", "", DEMO, new HelmWork.Search(List.of(), false)))
+    assertThat(deploy("2.0.0", "", DEMO, new HelmWork.Search(List.of(), false, true, null)))
         .isEqualTo(generated.name());
+    assertThat(deploy("2.0.0", "", DEMO, new HelmWork.Search(List.of(), true, false, "another")))
+        .as("by the mark of its named predecessor")
+        .isEqualTo(generated.name());
+    assertThatThrownBy(
+            () -> deploy("2.0.0", "", DEMO, new HelmWork.Search(List.of(), false, false, null)))
+        .hasMessageContaining("To adopt release " + generated.name())
+        .isInstanceOfSatisfying(
+            OperationFailure.class,
+            failure -> assertThat(failure.reason()).isEqualTo(HelmWork.COLLISION));
   }
 
   private void refuseBadCharts(ChartServer charts) throws Exception {
@@ -171,23 +261,33 @@ class RealHelmTest {
     assertThatThrownBy(() -> deploy("5.0.0", "")).hasMessageContaining("3 s of CPU time");
   }
 
-  private static ChartInputs inputs(String values) {
-    JsonNode chart =
-        Manifests.value(
-            """
+  private ChartInputs inputs(String values) {
+    String chart =
+        """
      metadata: {name: demo}
      spec: {repoURL: "https://charts.example", chartName: demo, namespace: add-ons, valuesTemplate: "%s",
-       options: {timeout: 5m, upgrade: {maxHistory: 2}}}
+       clusterSelector: {matchLabels: {demo: wanted}}, options: {timeout: 5m, upgrade: {maxHistory: 2}}}
      """
-                .formatted(values),
-            Limits.DEFAULT);
-    return new ChartInputs((kind, name) -> Optional.of((ObjectNode) chart), "demo");
+            .formatted(values);
+    return new ChartInputs(
+        (kind, name) ->
+            Optional.of(
+                (ObjectNode)
+                    Manifests.value(
+                        switch (kind.kind()) {
+                          case "Cluster" -> "metadata: {name: c1, " + clusterMetadata + "}";
+                          case "HelmReleaseProxy" ->
+                              "metadata: {name: " + name + ", " + releaseMetadata + "}";
+                          default -> chart;
+                        },
+                        Limits.DEFAULT)),
+        "demo");
   }
 
   private void uninstall(Place place, Place deployed) {
     run(
         inputs(""),
-        new HelmWork.Change("demo", List.of(place), null, null, 0, place, deployed, null));
+        new HelmWork.Change("demo", List.of(place), null, null, 0, place, deployed, null, verdict));
   }
 
   private Object deploy(String version, String values) {
@@ -206,8 +306,9 @@ class RealHelmTest {
             inputs.render("c1", render).digest(),
             0,
             place,
-            null,
-            search));
+            owned,
+            search,
+            verdict));
   }
 
   private Object run(ChartInputs inputs, HelmWork.Change change) {

@@ -66,11 +66,19 @@ public final class ChartServer implements AutoCloseable {
   /** Returns the path of the chart's blob in the registry. */
   public String publish(String version, String template)
       throws IOException, GeneralSecurityException {
+    return publish("demo", version, template);
+  }
+
+  /**
+   * @param name the name in its Chart.yaml
+   */
+  public String publish(String name, String version, String template)
+      throws IOException, GeneralSecurityException {
     byte[] archive =
         pack(
             Map.of(
                 "demo/Chart.yaml",
-                ("apiVersion: v2\nname: demo\nversion: " + version).getBytes(UTF_8),
+                ("apiVersion: v2\nname: " + name + "\nversion: " + version).getBytes(UTF_8),
                 "demo/templates/all.yaml",
                 template.getBytes(UTF_8)));
     String digest =

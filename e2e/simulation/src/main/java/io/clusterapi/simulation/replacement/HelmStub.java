@@ -37,8 +37,9 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /**
  * Replaces Helm's child process, which cannot share the virtual clock. It knows only the
- * simulator's charts: it applies their DaemonSet, checks its ownership, deletes the DaemonSet of the
- * former chart, and stores revisions in Helm's format. The value {@code failingHook} fails a revision.
+ * simulator's charts: it applies their DaemonSet, checks its ownership, deletes the DaemonSet of
+ * the former chart, and stores revisions in Helm's format. The value {@code failingHook} fails a
+ * revision.
  */
 public record HelmStub(KubernetesClient client, String namespace, String release) {
   private static final String OWNER = "meta.helm.sh/release-name";
@@ -102,12 +103,15 @@ public record HelmStub(KubernetesClient client, String namespace, String release
     String manifest = render(archive).replace("{{ .Release.Name }}", release);
     DaemonSet agent = client.getKubernetesSerialization().unmarshal(manifest, DaemonSet.class);
     agent.getMetadata().setNamespace(namespace);
-    agent.getMetadata().setAnnotations(Map.of(OWNER, release, "meta.helm.sh/release-namespace", namespace));
+    agent
+        .getMetadata()
+        .setAnnotations(Map.of(OWNER, release, "meta.helm.sh/release-namespace", namespace));
     DaemonSet existing = client.resource(agent).get();
     if (existing == null) {
       client.resource(agent).create();
     } else if (!owns(existing)) {
-      return Optional.of("invalid ownership metadata");
+      return Optional.of(
+          "invalid ownership metadata: key \"%s\" must equal \"%s\"".formatted(OWNER, release));
     }
     deleteAgentsExcept(agent.getMetadata().getName());
     ObjectNode revision = JsonNodeFactory.instance.objectNode().put("manifest", manifest);

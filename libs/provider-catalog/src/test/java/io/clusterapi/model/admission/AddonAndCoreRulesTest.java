@@ -68,6 +68,30 @@ class AddonAndCoreRulesTest {
   }
 
   @Test
+  void aChartRejectsAnAdoptionAnnotationThatCannotTakeEffect() {
+    String own = valid("HelmChartProxy").at("/metadata/name").asText();
+    for (String annotation :
+        new String[] {
+          "replaces: ''", "replaces: 'a, b'", "replaces: " + own, "adopt-generated-releases: 'yes'"
+        }) {
+      assertThat(
+              refusals(
+                  with(
+                      "HelmChartProxy",
+                      "metadata.annotations",
+                      "{addons.clusterapi.io/" + annotation + "}")))
+          .singleElement()
+          .asString()
+          .startsWith("metadata.annotations[addons.clusterapi.io/");
+    }
+    String request = "{addons.clusterapi.io/adopt-generated-releases: ''}";
+    assertThat(refusals(with("Cluster", "metadata.annotations", request)))
+        .singleElement()
+        .asString()
+        .endsWith("must be true or false");
+  }
+
+  @Test
   void aBindingKeepsItsCluster() {
     String kind = "ClusterResourceSetBinding";
 

@@ -6,8 +6,10 @@ import io.clusterapi.model.LabelSelectors;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.addons.HelmChartProxy;
 import io.clusterapi.model.addons.HelmReleaseProxy;
+import io.clusterapi.model.addons.ReleaseAdoption;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,27 +42,53 @@ public final class ReleaseForecast {
     read(charts)
         .filter(chart -> !chart.acceptsAnyReleaseName())
         .forEach(chart -> adopting.remove(nameOf(chart)));
-    Map<String, HelmChartProxy> before = select(cluster, charts, adopting);
-    Map<String, HelmChartProxy> after = select(nextCluster, nextCharts, adopting);
+    Map<String, HelmChartProxy> before = select(cluster, charts, adopting, proxies);
+    Map<String, HelmChartProxy> after = select(nextCluster, nextCharts, adopting, proxies);
+    List<HelmChartProxy> successors =
+        read(nextCharts)
+            .filter(chart -> isWanted(chart, nextCluster))
+            .filter(chart -> ReleaseAdoption.findPredecessor(chart).isPresent())
+            .toList();
+    successors.forEach(successor -> handOverByName(successor, before, after));
     handOver(before, after);
     List<String> effects = new ArrayList<>();
     before.forEach(
         (release, chart) -> {
-          if (!after.containsKey(release) && !isOnce(chart)) {
-            Predicate<HelmChartProxy> same = other -> nameOf(other).equals(nameOf(chart));
-            Optional<String> hold =
-                UninstallGuard.findHold(
-                    metadataOf(nextCluster),
-                    UninstallGuard.keepsReleases(
-                        read(nextCharts).filter(same).findFirst().orElse(chart)),
-                    metadataOf(Optional.ofNullable(proxies.get(nameOf(chart)))));
-            hold.ifPresent(any -> after.values().removeIf(same));
+          HelmChartProxy next = after.get(release);
+          if (isOnce(chart) || (next != null && chartOf(next).equals(chartOf(chart)))) {
+            return;
+          }
+          Predicate<HelmChartProxy> same = other -> nameOf(other).equals(nameOf(chart));
+          ObjectMeta proxy = metadataOf(Optional.ofNullable(proxies.get(nameOf(chart))));
+          Optional<String> hold =
+              UninstallGuard.findHold(
+                      metadataOf(nextCluster),
+                      UninstallGuard.keepsReleases(
+                          read(nextCharts).filter(same).findFirst().orElse(chart)),
+                      proxy)
+                  .or(
+                      () ->
+                          successors.stream()
+                              .filter(any -> next == null && !UninstallGuard.isAllowed(proxy))
+                              .filter(successor -> replaces(successor, chart))
+                              .findFirst()
+                              .map(
+                                  successor ->
+                                      "HelmChartProxy " + nameOf(successor) + " is to replace it"));
+          if (hold.isPresent()) {
+            after.values().removeIf(same);
+            after.remove(release);
             effects.add(
-                hold.map(
-                        why ->
-                            "Release %s of HelmChartProxy %s stays installed, because %s."
-                                .formatted(release, nameOf(chart), why))
-                    .orElse(describe("uninstalls", release, chart)));
+                "Release %s of HelmChartProxy %s stays installed, because %s."
+                    .formatted(release, nameOf(chart), hold.get()));
+          } else if (next == null) {
+            effects.add(describe("uninstalls", release, chart));
+          } else if (!isOnce(next)) {
+            after.remove(release);
+            effects.add(
+                ("Helm replaces chart %1$s with chart %2$s in release %3$s of HelmChartProxy %4$s,"
+                        + " which deletes the objects of %1$s.")
+                    .formatted(chartOf(chart), chartOf(next), release, nameOf(chart)));
           }
         });
     after.forEach(
@@ -74,15 +102,53 @@ public final class ReleaseForecast {
     return effects;
   }
 
+  private static boolean isWanted(HelmChartProxy chart, Optional<? extends JsonNode> cluster) {
+    return cluster.isPresent()
+        && !chart.isMarkedForDeletion()
+        && LabelSelectors.selects(chart.getSpec().clusterSelector, cluster.get());
+  }
+
+  private static boolean replaces(HelmChartProxy successor, HelmChartProxy chart) {
+    return ReleaseAdoption.findPredecessor(successor).equals(Optional.of(nameOf(chart)));
+  }
+
+  /** A new successor installs no release of its own while its predecessor has one. */
+  private static void handOverByName(
+      HelmChartProxy successor,
+      Map<String, HelmChartProxy> before,
+      Map<String, HelmChartProxy> after) {
+    Predicate<HelmChartProxy> same = other -> nameOf(other).equals(nameOf(successor));
+    if (before.values().stream().anyMatch(same)) {
+      return;
+    }
+    before.forEach(
+        (release, chart) -> {
+          if (replaces(successor, chart)) {
+            after.values().removeIf(same);
+            String namespace = successor.getSpec().namespace;
+            if (successor.acceptsAnyReleaseName()
+                ? namespace.equals(chart.getSpec().namespace)
+                : release.equals(namespace + "/" + successor.releaseName())) {
+              after.putIfAbsent(release, successor);
+            }
+          }
+        });
+  }
+
+  /** Of two charts with the same release, the one that has deployed it keeps it. */
   private static Map<String, HelmChartProxy> select(
       Optional<? extends JsonNode> cluster,
       List<ObjectNode> charts,
-      Map<String, JsonNode> adopting) {
+      Map<String, JsonNode> adopting,
+      Map<String, JsonNode> proxies) {
+    Comparator<HelmChartProxy> deployedFirst =
+        Comparator.comparing(
+            chart ->
+                !proxies.containsKey(nameOf(chart))
+                    || !proxies.get(nameOf(chart)).path("status").has("revision"));
     Map<String, HelmChartProxy> byRelease = new TreeMap<>();
-    for (HelmChartProxy chart : read(charts).toList()) {
-      if (cluster.isPresent()
-          && !chart.isMarkedForDeletion()
-          && LabelSelectors.selects(chart.getSpec().clusterSelector, cluster.get())) {
+    for (HelmChartProxy chart : read(charts).sorted(deployedFirst).toList()) {
+      if (isWanted(chart, cluster)) {
         String namespace = chart.getSpec().namespace;
         String name =
             Optional.ofNullable(adopting.get(nameOf(chart)))
@@ -106,7 +172,8 @@ public final class ReleaseForecast {
       List<String> arriving = findUnmatched(chart, after, before);
       if (leaving.size() == 1
           && arriving.size() == 1
-          && after.get(arriving.get(0)).acceptsAnyReleaseName()) {
+          && after.get(arriving.get(0)).acceptsAnyReleaseName()
+          && ReleaseAdoption.findPredecessor(after.get(arriving.get(0))).isEmpty()) {
         after.put(leaving.get(0), after.remove(arriving.get(0)));
       }
     }
@@ -128,7 +195,11 @@ public final class ReleaseForecast {
   }
 
   private static String namespacedChart(HelmChartProxy chart) {
-    return chart.getSpec().namespace + "/" + HelmChartProxy.baseName(chart.getSpec().chartName);
+    return chart.getSpec().namespace + "/" + chartOf(chart);
+  }
+
+  private static String chartOf(HelmChartProxy chart) {
+    return HelmChartProxy.baseName(chart.getSpec().chartName);
   }
 
   private static Stream<HelmChartProxy> read(List<ObjectNode> charts) {

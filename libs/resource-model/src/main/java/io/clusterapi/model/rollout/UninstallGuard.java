@@ -8,8 +8,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Decides whether a Helm release may be uninstalled, whatever the cause. The planner and the
- * previews both ask it.
+ * Decides whether a Helm release may be uninstalled or get another chart, whatever the cause. The
+ * planner, the previews and the operation all ask it.
  */
 public final class UninstallGuard {
   /** The annotation of a HelmChartProxy whose releases stay installed. */
@@ -28,7 +28,7 @@ public final class UninstallGuard {
    * @param release the metadata of its HelmReleaseProxy
    */
   public static Optional<String> findHold(ObjectMeta cluster, boolean kept, ObjectMeta release) {
-    if ("true".equals(annotationsOf(release).get(Protection.ALLOW_DELETION))) {
+    if (isAllowed(release)) {
       return Optional.empty();
     }
     if (Protection.isOn(cluster.getAnnotations())) {
@@ -37,6 +37,11 @@ public final class UninstallGuard {
     return kept
         ? Optional.of("the HelmChartProxy has the annotation " + KEEP_RELEASES)
         : Optional.empty();
+  }
+
+  /** Whether the user has explicitly allowed the uninstall on this HelmReleaseProxy. */
+  public static boolean isAllowed(ObjectMeta release) {
+    return "true".equals(annotationsOf(release).get(Protection.ALLOW_DELETION));
   }
 
   private static Map<String, String> annotationsOf(ObjectMeta metadata) {

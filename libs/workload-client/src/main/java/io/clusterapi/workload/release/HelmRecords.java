@@ -66,6 +66,18 @@ public final class HelmRecords {
     return list().stream().findFirst();
   }
 
+  /**
+   * The revision whose objects an upgrade replaces: the deployed one, or else the last attempt.
+   * Empty if only the history of an uninstalled release remains.
+   */
+  public Optional<Revision> findCurrent() {
+    List<Revision> revisions = list();
+    return revisions.stream()
+        .findFirst()
+        .filter(last -> !last.status().equals("uninstalled"))
+        .map(last -> revisions.stream().filter(Revision::isDeployed).findFirst().orElse(last));
+  }
+
   /** The newest revision comes first. */
   private List<Revision> list() {
     List<Revision> revisions = new ArrayList<>();

@@ -2,6 +2,7 @@ package io.clusterapi.cluster.chart;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import com.google.common.io.ByteStreams;
 import io.clusterapi.model.Mapper;
 import java.io.ByteArrayInputStream;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
@@ -56,6 +58,20 @@ final class ChartArchive {
    */
   static boolean mayWaitForNetwork(byte[] checked, boolean atomic) {
     return (atomic || mentions(checked, HOOK)) && !mentions(checked, CNI);
+  }
+
+  /** The name that Helm records for the chart. Empty if its Chart.yaml cannot be read. */
+  static Optional<String> findName(byte[] checked) {
+    try (TarArchiveInputStream in = new TarArchiveInputStream(unzip(checked), "UTF-8")) {
+      for (TarArchiveEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
+        if (entry.getName().matches("[^/]+/Chart\\.yaml")) {
+          return Optional.of(new YAMLMapper().readTree(in.readAllBytes()).path("name").asText());
+        }
+      }
+      return Optional.empty();
+    } catch (IOException leftToHelm) {
+      return Optional.empty();
+    }
   }
 
   private static boolean mentions(byte[] checked, Pattern text) {

@@ -50,6 +50,14 @@ public final class ChartInputs {
     return chart.getMetadata().getName();
   }
 
+  PlaneObjects objects() {
+    return objects;
+  }
+
+  boolean hasSpecOf(HelmChartProxy other) {
+    return Mapper.valueToTree(spec).equals(Mapper.valueToTree(other.getSpec()));
+  }
+
   String chartName() {
     return HelmChartProxy.baseName(spec.chartName);
   }

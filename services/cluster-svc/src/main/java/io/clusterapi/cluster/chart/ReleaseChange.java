@@ -6,17 +6,19 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.cluster.planning.addon.AddonReason;
 import io.clusterapi.cluster.planning.addon.HelmWork;
 import io.clusterapi.cluster.planning.addon.HelmWork.Place;
-import io.clusterapi.model.conversion.Durations;
+import io.clusterapi.loop.operation.OperationFailure;
+import io.clusterapi.model.addons.ReleaseAdoption;
 import io.clusterapi.workload.WorkloadConnection;
 import io.clusterapi.workload.release.HelmRecords;
 import io.clusterapi.workload.release.HelmRecords.Revision;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -36,11 +38,22 @@ public record ReleaseChange(
     Runnable beforeWait) {
   private static final int KEPT_REVISIONS = 10;
 
+  /** Helm's complaint about an object that another release owns. */
+  private static final Pattern COLLISION =
+      Pattern.compile("key \"meta\\.helm\\.sh/release-name\" must equal");
+
   /** Returns the deployed revision, 0 after an uninstall, or the name of a release to adopt. */
   public Object run(String cluster, HelmWork.Change change) {
+    if (change.verdict() == null) {
+      // Release 0.7 or an earlier one stored this request, without asking what it would replace.
+      throw ChartFailure.of(
+          AddonReason.HelmReleasePending,
+          "The change will be planned again, because the management plane was upgraded");
+    }
+    GuardedHelm guarded = new GuardedHelm(helm, kubeconfig, inputs, cluster, change);
     HelmWork.Render render = change.render();
     if (render == null) {
-      findOwnObsolete(change).forEach(place -> uninstall(place, keepsHistory()));
+      findOwnObsolete(change).forEach(place -> uninstall(guarded, place, keepsHistory()));
       return 0;
     }
     ChartValues values = inputs.readValues(cluster, render.kubernetes());
@@ -57,7 +70,7 @@ public record ReleaseChange(
     for (Place obsolete : findOwnObsolete(change)) {
       // The old release stays if its successor lacks its chart or a process.
       prepare(render);
-      uninstall(obsolete, keepsHistory());
+      uninstall(guarded, obsolete, keepsHistory());
     }
     String description = "Cluster API " + change.digest();
     HelmRecords records = recordsOf(change.place());
@@ -68,7 +81,7 @@ public record ReleaseChange(
                 last ->
                     last.isDeployed()
                         && (inputs.isOnce() || records.readDescription(last).equals(description)))
-            .orElseGet(() -> deploy(change.place(), prepare(render), values, description));
+            .orElseGet(() -> deploy(guarded, change.place(), prepare(render), values, description));
     if (!change.place().equals(inputs.place())) {
       // A later HelmReleaseProxy of this chart finds the adopted release by this mark.
       records.markWriter(deployed, inputs.name());
@@ -92,10 +105,16 @@ public record ReleaseChange(
   /**
    * A release with a chosen name may be another instance of the chart, so it is never a candidate.
    */
-  private Optional<String> findAdoptable(Place declared, HelmWork.Search search) {
+  private Optional<String> findAdoptable(Place planned, HelmWork.Search search) {
+    Place declared = inputs.place();
     HelmRecords records = recordsOf(declared);
     if (records.findLast().isPresent()) {
-      return Optional.empty();
+      return Optional.of(declared.name())
+          .filter(
+              any ->
+                  !planned.equals(declared)
+                      && hasChart(records)
+                      && !records.isFailedInstallOf(inputs.name()));
     }
     Predicate<String> free =
         name -> {
@@ -103,16 +122,14 @@ public record ReleaseChange(
           return !search.taken().contains(place) && hasChart(recordsOf(place));
         };
     List<String> marked =
-        records.listMarkedBy(inputs.name()).stream()
-            .filter(free)
-            .filter(
-                name ->
-                    !recordsOf(new Place(declared.namespace(), name))
-                        .isFailedInstallOf(inputs.name()))
-            .limit(2)
-            .toList();
+        Stream.of(inputs.name(), search.predecessor())
+            .filter(Objects::nonNull)
+            .map(writer -> listLeftBy(writer, declared).filter(free).limit(2).toList())
+            .filter(names -> !names.isEmpty())
+            .findFirst()
+            .orElse(List.of());
     List<String> found =
-        marked.isEmpty()
+        marked.isEmpty() && search.generated()
             ? records.listGenerated(inputs.chartName()).stream().filter(free).limit(2).toList()
             : marked;
     if (found.size() > 1 || (found.size() == 1 && marked.isEmpty() && search.contested())) {
@@ -123,6 +140,16 @@ public record ReleaseChange(
               .formatted(declared.namespace(), inputs.chartName(), String.join(" and ", found)));
     }
     return found.stream().findFirst();
+  }
+
+  /** The releases that this HelmChartProxy has adopted, and the one that is named after it. */
+  private Stream<String> listLeftBy(String writer, Place declared) {
+    return Stream.concat(
+            recordsOf(declared).listMarkedBy(writer).stream(),
+            Stream.of(writer).filter(name -> !name.equals(declared.name())))
+        .distinct()
+        .filter(
+            name -> !recordsOf(new Place(declared.namespace(), name)).isFailedInstallOf(writer));
   }
 
   private boolean hasChart(HelmRecords records) {
@@ -146,15 +173,19 @@ public record ReleaseChange(
     return workload.helmRecords(place.namespace(), place.name());
   }
 
-  private Revision deploy(Place place, byte[] archive, ChartValues values, String description) {
+  private Revision deploy(
+      GuardedHelm guarded, Place place, byte[] archive, ChartValues values, String description) {
     HelmRecords records = recordsOf(place);
     Optional<Revision> last = records.findLast();
-    last.filter(revision -> revision.status().startsWith("pending")).ifPresent(records::markFailed);
-    if (last.filter(revision -> revision.status().startsWith("uninstall")).isPresent()) {
-      uninstall(place, false);
+    if (last.filter(revision -> revision.status().equals("uninstalled")).isPresent()) {
+      uninstall(guarded, place, false);
       last = Optional.empty();
     }
     String verb = last.isEmpty() ? "install" : "upgrade";
+    GuardedHelm.Call admitted = guarded.admit(verb, place, records, Optional.of(archive));
+    // An interrupted uninstall may have left all objects, which an upgrade keeps.
+    last.filter(revision -> revision.status().matches("pending.*|uninstalling"))
+        .ifPresent(records::markFailed);
     Properties call = chooseOptions(verb);
     call.setProperty("description", description);
     call.setProperty("values", Integer.toString(values.files().size()));
@@ -166,7 +197,7 @@ public record ReleaseChange(
     boolean creates = last.isEmpty() || records.isFailedInstallOf(inputs.name());
     Optional<String> complaint;
     try {
-      complaint = call(verb, place, call, files);
+      complaint = admitted.run(call, files);
     } finally {
       if (creates) {
         records
@@ -181,17 +212,31 @@ public record ReleaseChange(
     return records
         .findLast()
         .filter(revision -> complaint.isEmpty() && revision.isDeployed())
-        .orElseThrow(
-            () ->
-                ChartFailure.of(
-                    AddonReason.HelmInstallOrUpgradeFailed,
-                    "Helm cannot %s release %s: %s"
-                        .formatted(
-                            verb,
-                            place,
-                            complaint
-                                .map(text -> inputs.quote(text, values))
-                                .orElse("another client has changed it"))));
+        .orElseThrow(() -> explain(verb, place, complaint, values));
+  }
+
+  private OperationFailure explain(
+      String verb, Place place, Optional<String> complaint, ChartValues values) {
+    String message =
+        "Helm cannot %s release %s: %s"
+            .formatted(
+                verb,
+                place,
+                complaint
+                    .map(text -> inputs.quote(text, values))
+                    .orElse("another client has changed it"));
+    if (!verb.equals("install") || complaint.filter(COLLISION.asPredicate()).isEmpty()) {
+      return ChartFailure.of(AddonReason.HelmInstallOrUpgradeFailed, message);
+    }
+    String advice =
+        recordsOf(place).listGenerated(inputs.chartName()).stream()
+            .findFirst()
+            .map(
+                name ->
+                    ". To adopt release %s, omit spec.releaseName and annotate the Cluster with %s=true"
+                        .formatted(name, ReleaseAdoption.ADOPT_GENERATED))
+            .orElse("");
+    return OperationFailure.terminal(HelmWork.COLLISION, message + advice);
   }
 
   private Properties chooseOptions(String verb) {
@@ -210,7 +255,7 @@ public record ReleaseChange(
     return call;
   }
 
-  private void uninstall(Place place, boolean keepHistory) {
+  private void uninstall(GuardedHelm guarded, Place place, boolean keepHistory) {
     HelmRecords records = recordsOf(place);
     Optional<Revision> last =
         records
@@ -228,29 +273,13 @@ public record ReleaseChange(
     if (keepHistory) {
       call.setProperty("keepHistory", "");
     }
-    Optional<String> complaint = call("uninstall", place, call, new HashMap<>());
+    Optional<String> complaint =
+        guarded.admit("uninstall", place, records, Optional.empty()).run(call, new HashMap<>());
     if (complaint.isPresent()) {
       throw ChartFailure.of(
           AddonReason.HelmReleaseDeletionFailed,
           "Helm cannot uninstall release %s: %s"
               .formatted(place, inputs.quote(complaint.get(), values)));
     }
-  }
-
-  private Optional<String> call(
-      String verb, Place place, Properties call, Map<String, byte[]> files) {
-    int seconds = Durations.parse(inputs.options().path("timeout").asText()).orElseThrow();
-    call.putAll(
-        Map.of(
-            "verb",
-            verb,
-            "name",
-            place.name(),
-            "namespace",
-            place.namespace(),
-            "seconds",
-            Integer.toString(seconds)));
-    files.put(HelmMain.KUBECONFIG, kubeconfig.getBytes(UTF_8));
-    return helm.run(call, files, Duration.ofSeconds(seconds));
   }
 }

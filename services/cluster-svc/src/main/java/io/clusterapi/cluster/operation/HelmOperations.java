@@ -156,12 +156,6 @@ class HelmOperations {
   }
 
   private Object change(ClusterKey key, HelmWork.Change change) {
-    if (change.place() == null) {
-      // Release 0.6 stored this request, so it has not passed the uninstall guard.
-      throw OperationFailure.terminal(
-          AddonReason.HelmReleasePending.name(),
-          "The change will be planned again, because the management plane was upgraded");
-    }
     ChartInputs inputs = new ChartInputs(objectsOf(key), change.chart());
     Set<HelmWork.Place> places = new HashSet<>(change.obsolete());
     places.add(change.place());

@@ -25,6 +25,7 @@ public final class ClusterRules implements Rules {
   @Override
   public void validate(ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
     CertificateAnnotationRules.checkCluster(object, problems);
+    HelmChartProxyRules.checkGeneratedAdoption(object, problems);
     for (String reference : new String[] {"infrastructureRef", "controlPlaneRef"}) {
       boolean had = existing.filter(old -> old.path("spec").has(reference)).isPresent();
       if (had && !object.path("spec").has(reference)) {

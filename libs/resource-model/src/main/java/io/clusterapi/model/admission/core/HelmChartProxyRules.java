@@ -2,6 +2,7 @@ package io.clusterapi.model.admission.core;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.addons.ReleaseAdoption;
 import io.clusterapi.model.admission.Problems;
 import io.clusterapi.model.admission.Rules;
 import io.clusterapi.model.admission.Selectors;
@@ -53,6 +54,7 @@ public final class HelmChartProxyRules implements Rules {
     }
     checkNames(object, problems);
     checkOptions(object, problems);
+    checkAdoption(object, problems);
     for (String field :
         List.of("spec.credentials.secret.namespace", "spec.tlsConfig.caSecret.namespace")) {
       String namespace = Trees.text(object, field);
@@ -99,6 +101,31 @@ public final class HelmChartProxyRules implements Rules {
         && Trees.text(object, "spec.releaseName").isEmpty()) {
       problems.required(
           "spec.releaseName", "the object's name has more than the 53 characters that Helm allows");
+    }
+  }
+
+  private static void checkAdoption(ObjectNode object, Problems problems) {
+    checkGeneratedAdoption(object, problems);
+    JsonNode predecessor = object.at("/metadata/annotations").path(ReleaseAdoption.REPLACES);
+    if (predecessor.isTextual()
+        && (predecessor.asText().length() > LONGEST_LABEL
+            || !predecessor.asText().matches(LABEL + "(\\." + LABEL + ")*+")
+            || predecessor.equals(object.at("/metadata/name")))) {
+      problems.invalid(
+          "metadata.annotations[" + ReleaseAdoption.REPLACES + "]",
+          predecessor,
+          "must be the name of one other HelmChartProxy in this namespace");
+    }
+  }
+
+  /** A Cluster can have this annotation too. */
+  static void checkGeneratedAdoption(ObjectNode object, Problems problems) {
+    JsonNode generated = object.at("/metadata/annotations").path(ReleaseAdoption.ADOPT_GENERATED);
+    if (generated.isTextual() && !generated.asText().matches("true|false")) {
+      problems.invalid(
+          "metadata.annotations[" + ReleaseAdoption.ADOPT_GENERATED + "]",
+          generated,
+          "must be true or false");
     }
   }
 

@@ -12,6 +12,7 @@ import io.clusterapi.model.UsedSecrets;
 import io.clusterapi.model.addons.HelmChartProxy;
 import io.clusterapi.model.addons.HelmReleaseProxy;
 import io.clusterapi.model.addons.HelmReleaseProxySpec;
+import io.clusterapi.model.addons.ReleaseAdoption;
 import io.clusterapi.model.conversion.Durations;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.rollout.UninstallGuard;
@@ -31,6 +32,7 @@ import java.util.TreeMap;
  * @param revision changes with the spec
  * @param version null until it is resolved
  * @param anyName whether it may adopt a release of another name
+ * @param predecessor null, or the chart that it names as the one that it replaces
  * @param kept whether its releases stay installed
  * @param age sorts older objects first
  */
@@ -41,6 +43,8 @@ record ChartView(
     JsonNode spec,
     HelmWork.Place place,
     boolean anyName,
+    String predecessor,
+    boolean adoptsGenerated,
     String version,
     List<String> secrets,
     boolean selects,
@@ -86,6 +90,8 @@ record ChartView(
         tree.get("spec"),
         HelmWork.Place.of(chart),
         chart.acceptsAnyReleaseName(),
+        ReleaseAdoption.findPredecessor(chart).orElse(null),
+        ReleaseAdoption.adoptsGenerated(chart),
         HelmChartController.findVersion(chart).orElse(null),
         UsedSecrets.find(Kinds.of(HelmChartProxy.class), tree, "").stream()
             .map(UsedObject::name)
@@ -103,6 +109,15 @@ record ChartView(
 
   String chartName() {
     return HelmChartProxy.baseName(spec.path("chartName").asText());
+  }
+
+  boolean replaces(ChartView other) {
+    return other.name().equals(predecessor);
+  }
+
+  boolean hasValuesOf(ChartView other) {
+    return spec.path("valuesTemplate").equals(other.spec.path("valuesTemplate"))
+        && spec.path("valuesFrom").equals(other.spec.path("valuesFrom"));
   }
 
   boolean isOnce() {

@@ -10,6 +10,12 @@ public final class HelmWork {
   public static final String CHANGE = "change-release";
   public static final String CHECK = "check-release";
 
+  /**
+   * The reason of a change that Helm rejects because another release owns its objects. Users see it
+   * as {@code HelmInstallOrUpgradeFailed}.
+   */
+  public static final String COLLISION = "ObjectsOfAnotherRelease";
+
   private HelmWork() {}
 
   /** The name of a release in its workload cluster. */
@@ -52,6 +58,7 @@ public final class HelmWork {
    * @param deployed null, or the release that this chart deployed. Any other is uninstalled only if
    *     it is this chart's failed install
    * @param search null if the release's name is settled
+   * @param verdict null in a request that release 0.7 or an earlier one stored
    */
   public record Change(
       String chart,
@@ -61,15 +68,27 @@ public final class HelmWork {
       int restores,
       Place place,
       Place deployed,
-      Search search) {}
+      Search search,
+      Verdict verdict) {}
+
+  /**
+   * What the planner has decided about the release that a change upgrades.
+   *
+   * @param predecessor null, or the chart that has deployed the release and hands it over
+   * @param mayReplace whether the uninstall guard lets another chart replace the deployed one
+   */
+  public record Verdict(String predecessor, boolean mayReplace) {}
 
   /**
    * Looks for a release to adopt.
    *
    * @param taken the releases of other charts
    * @param contested whether another chart could adopt the same release
+   * @param generated whether a release with a generated name may be adopted
+   * @param predecessor null, or the chart whose unmanaged release may be adopted
    */
-  public record Search(List<Place> taken, boolean contested) {}
+  public record Search(
+      List<Place> taken, boolean contested, boolean generated, String predecessor) {}
 
   /** Asks for the first workload that is not ready. The result is its description, or empty. */
   public record Check(Place place, boolean jobs) {}

@@ -23,6 +23,18 @@ final class ReleaseMemory {
   /** The release of the last successful change. Only that success makes a release ours. */
   public HelmWork.Place deployed;
 
+  /** The name of the chart in the deployed release; null if unknown. */
+  public String deployedChart;
+
+  /** When the chart was first seen deleted or deselected; null while it is wanted. */
+  public Instant abandonedAt;
+
+  /** A chart that has since seemed meant to take the release; else null. */
+  public String possibleSuccessor;
+
+  /** Helm has rejected the first install, because another release owns its objects. */
+  public boolean collided;
+
   /** Overrides the default name of the release; else null. */
   public Adopted adopted;
 
@@ -45,7 +57,11 @@ final class ReleaseMemory {
    */
   record Installed(String digest, String token, String kubernetes, int restores, Instant at) {}
 
-  record Adopted(HelmWork.Place place, String chartName) {}
+  /**
+   * @param inherited such an entry counts only once the release is deployed. It is stored when the
+   *     change begins, so that release 0.7 can complete the change after a rollback
+   */
+  record Adopted(HelmWork.Place place, String chartName, boolean inherited) {}
 
   /** Release 0.6 stored only the places, in the order of their first attempts. */
   Optional<HelmWork.Place> findDeployed() {
@@ -55,15 +71,15 @@ final class ReleaseMemory {
   }
 
   void adopt(HelmWork.Place place, String chartName) {
-    adopted = new Adopted(place, chartName);
+    adopted = new Adopted(place, chartName, false);
     retry = null;
   }
 
   /** Gives a release up without uninstalling it. */
   void disown(HelmWork.Place place) {
-    installed = null;
     places.remove(place);
     if (place.equals(deployed)) {
+      installed = null;
       deployed = null;
     }
   }

@@ -57,7 +57,8 @@ public final class ReleasePlanner implements ClusterPlanner {
         .toList();
   }
 
-  static String nameOf(String chart, String cluster) {
+  /** The name of the HelmReleaseProxy of a chart in a cluster. */
+  public static String nameOf(String chart, String cluster) {
     return chart + "-" + cluster + "-" + ChildNames.suffix(5, chart + "/" + cluster);
   }
 

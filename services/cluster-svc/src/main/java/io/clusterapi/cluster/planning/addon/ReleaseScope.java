@@ -33,14 +33,17 @@ final class ReleaseScope extends PlanningScope<HelmReleaseProxy, ReleaseMemory> 
   void takeOutcome() {
     for (Operation operation : operations()) {
       if (operation.progress() == Operation.Progress.SUCCEEDED) {
-        memory().retry = null;
         recordSuccess(operation.state().orElseThrow());
+        memory().retry = null;
         operation.forget();
       } else if (operation.hasEnded()) {
         memory().retry = Retry.after(operation, memory().begunFor, memory().retry, now());
         if (memory().retry.reason().equals(AddonReason.HelmReleasePending.name())) {
           // The change has found other values than those that had their permit.
           memory().renderedFor = null;
+        } else if (memory().retry.reason().equals(HelmWork.COLLISION)) {
+          memory().collided = true;
+          memory().retry = memory().retry.withReason(AddonReason.HelmInstallOrUpgradeFailed);
         } else if (memory().retry.reason().equals(AddonReason.HelmInstallOrUpgradeFailed.name())
             && findChange(operation).filter(change -> change.render() == null).isPresent()) {
           memory().retry = memory().retry.withReason(AddonReason.HelmReleaseDeletionFailed);
@@ -83,6 +86,13 @@ final class ReleaseScope extends PlanningScope<HelmReleaseProxy, ReleaseMemory> 
 
   private void recordChange(HelmWork.Change change, int revision) {
     ReleaseMemory memory = memory();
+    String chart = HelmChartProxy.baseName(object().getSpec().chartName);
+    boolean replaced =
+        (memory.deployedChart != null && !memory.deployedChart.equals(chart))
+            || (memory.retry != null
+                && memory.retry.reason().equals(AddonReason.UninstallHeld.name()));
+    memory.deployedChart = change.render() == null ? null : chart;
+    memory.collided = false;
     memory.places.clear();
     memory.installed = null;
     memory.deployed = null;
@@ -105,7 +115,7 @@ final class ReleaseScope extends PlanningScope<HelmReleaseProxy, ReleaseMemory> 
     if (memory.adopted != null && !memory.adopted.place().equals(memory.deployed)) {
       memory.adopted = null;
     }
-    if (change.obsolete().contains(change.deployed())) {
+    if (replaced || change.obsolete().contains(change.deployed())) {
       // The user has allowed one uninstall.
       RolloutAnnotations.write(object(), Protection.ALLOW_DELETION, null);
     }

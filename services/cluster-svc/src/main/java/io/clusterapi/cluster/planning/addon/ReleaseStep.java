@@ -11,10 +11,11 @@ import io.clusterapi.loop.plan.Operation;
 import io.clusterapi.loop.plan.RestoreCount;
 import io.clusterapi.loop.plan.RolloutGate;
 import io.clusterapi.loop.plan.RolloutGate.Distance;
+import io.clusterapi.model.addons.HelmReleaseProxy;
+import io.clusterapi.model.addons.ReleaseAdoption;
+import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.Cluster;
-import io.clusterapi.model.operations.Protection;
 import io.clusterapi.model.rollout.ClusterRollout;
-import io.clusterapi.model.rollout.UninstallGuard;
 import io.clusterapi.planning.Activity;
 import io.clusterapi.planning.ChildNames;
 import java.util.Collection;
@@ -34,6 +35,7 @@ final class ReleaseStep {
   private final Cluster cluster;
   private final ChartView chart;
   private final ReleaseClaims claims;
+  private final ReleaseHolds holds;
   private final Obstacles obstacles;
   private final Optional<ClusterRollout> rollout;
 
@@ -49,6 +51,7 @@ final class ReleaseStep {
     this.cluster = cluster;
     this.chart = chart;
     this.claims = new ReleaseClaims(scope, chart, charts);
+    this.holds = new ReleaseHolds(scope, cluster, chart, claims);
     this.obstacles = obstacles;
     this.rollout = ClusterRollout.of(cluster.getMetadata().getAnnotations());
   }
@@ -59,6 +62,12 @@ final class ReleaseStep {
       scope.show(
           AddonReason.PreparingToHelmInstall, "Waiting for the control plane to be initialized");
     }
+    if (chart.isWanted()) {
+      memory.abandonedAt = null;
+      memory.possibleSuccessor = null;
+    } else if (memory.abandonedAt == null) {
+      memory.abandonedAt = scope.now();
+    }
     Optional<Operation> running = scope.findRunning();
     if (running.isPresent()) {
       if (!mustStop(running.get())) {
@@ -67,27 +76,37 @@ final class ReleaseStep {
       running.get().forget();
     }
     if (!chart.isWanted()) {
-      uninstall();
+      abandon();
       return;
     }
-    claims.findInheritance().ifPresent(place -> memory.adopt(place, chart.chartName()));
-    Optional<String> hold = findHold();
-    if (hold.isPresent()) {
-      showHold(
-          "HelmChartProxy %s names the release %s".formatted(chart.name(), claims.place()),
-          hold.get());
-      return;
-    }
-    scope.object().setSpec(chart.describeFor(snapshot, claims.place()));
+    Place place = claims.place();
     Optional<ChartView> rival = claims.findRival();
-    if (rival.isPresent()) {
-      memory.disown(claims.place());
-      scope.withdrawReport();
-      show(
-          AddonReason.ReleaseConflict,
-          ("The older HelmChartProxy %s already manages the release %s: delete it, or"
-                  + " change spec.releaseName")
-              .formatted(rival.get().name(), claims.place()));
+    Optional<String> hold =
+        holds
+            .findUninstallHold(
+                "HelmChartProxy %s names the release %s".formatted(chart.name(), place))
+            .or(() -> rival.isEmpty() ? holds.findReplacementHold() : Optional.empty());
+    if (hold.isEmpty() || memory.deployed == null) {
+      scope.object().setSpec(chart.describeFor(snapshot, place));
+    }
+    Optional<Place> unreachable = claims.findUnreachable();
+    if (hold.isPresent()) {
+      showHold(hold.get());
+    } else if (unreachable.isPresent()) {
+      showConflict(
+          ("HelmChartProxy %s has the release %s, which Helm cannot rename to %s: correct"
+                  + " spec.namespace and spec.releaseName, or remove the annotation %s")
+              .formatted(chart.predecessor(), unreachable.get(), place, ReleaseAdoption.REPLACES));
+    } else if (rival.isPresent()) {
+      memory.disown(place);
+      showConflict(
+          "HelmChartProxy %s already manages the release %s: delete it%s"
+              .formatted(
+                  rival.get().name(),
+                  place,
+                  chart.replaces(rival.get())
+                      ? " or deselect the Cluster to hand the release over"
+                      : ", or change spec.releaseName"));
     } else if (chart.isOnce() && isIntact()) {
       awaitWorkloads();
     } else if (chart.version() == null) {
@@ -102,17 +121,28 @@ final class ReleaseStep {
   }
 
   /**
-   * A begun change outlasts its window. It does not outlast an obstacle, nor an uninstall its
-   * cause.
+   * A begun change outlasts its window. It does not outlast an obstacle, nor does an uninstall or a
+   * handover outlast its cause.
    */
   private boolean mustStop(Operation running) {
     return ReleaseScope.findChange(running)
         .filter(
             change ->
                 !obstacles.admit(Activity.Repair)
-                    || !findObsolete().containsAll(change.obsolete())
-                    || claims.findPendingSuccessor(false).isPresent())
+                    || !holds.findObsolete().containsAll(change.obsolete())
+                    || (change.render() != null && isRevoked(change)))
         .isPresent();
+  }
+
+  private boolean isRevoked(HelmWork.Change change) {
+    String predecessor = change.verdict() == null ? null : change.verdict().predecessor();
+    if (!chart.isWanted() || !change.place().equals(claims.place())) {
+      // A first install gives way to a release that the chart can inherit.
+      return predecessor != null || (chart.isWanted() && claims.findInheritance().isPresent());
+    }
+    return !Objects.equals(predecessor, holds.decide().predecessor())
+        || claims.findRival().isPresent()
+        || holds.findReplacementHold().isPresent();
   }
 
   private boolean isInitialized() {
@@ -174,6 +204,8 @@ final class ReleaseStep {
     boolean same = installed != null && installed.digest().equals(rendered.digest());
     boolean renamed = !chart.isOnce() && !claims.place().equals(memory.deployed);
     if (same && !renamed && isIntact()) {
+      // Release 0.7 did not store it.
+      memory.deployedChart = chart.chartName();
       memory.installed =
           new Installed(
               installed.digest(),
@@ -201,74 +233,108 @@ final class ReleaseStep {
       if (!memory.places.contains(claims.place())) {
         memory.places.add(claims.place());
       }
+      claims
+          .findInheritance()
+          .ifPresent(
+              place -> memory.adopted = new ReleaseMemory.Adopted(place, chart.chartName(), true));
+      HelmWork.Verdict verdict = holds.decide();
+      boolean generated = chart.adoptsGenerated() || ReleaseAdoption.adoptsGenerated(cluster);
       change(
           new HelmWork.Change(
               chart.name(),
-              findObsolete(),
+              holds.findObsolete(),
               render,
               rendered.digest(),
               RestoreCount.of(snapshot),
               claims.place(),
               memory.deployed,
-              claims.findSearch().orElse(null)),
+              claims.findSearch(generated).orElse(null),
+              verdict),
           token,
-          inputs,
+          // A new claim or permission ends the pause after a failure.
+          ChildNames.suffix(
+              16,
+              inputs,
+              claims.place().toString(),
+              String.valueOf(chart.predecessor()),
+              List.of(verdict, holds.isAllowed(), generated).toString()),
           "Helm installs version %s as release %s".formatted(chart.version(), claims.place()));
     }
   }
 
-  /** The releases to uninstall. Every uninstall comes from this list. */
-  private List<Place> findObsolete() {
-    return askGuard().isPresent()
-        ? List.of()
-        : memory.places.stream().filter(this::isUnwanted).toList();
-  }
-
-  /** Why the deployed release stays although no chart wants it. */
-  private Optional<String> findHold() {
-    return memory.findDeployed().filter(this::isUnwanted).flatMap(place -> askGuard());
-  }
-
-  private Optional<String> askGuard() {
-    return UninstallGuard.findHold(
-        cluster.getMetadata(), chart.kept(), scope.object().getMetadata());
-  }
-
-  private boolean isUnwanted(Place place) {
-    return !chart.isOnce() && !claims.isWanted(place);
-  }
-
-  private void showHold(String cause, String hold) {
+  private void showHold(String message) {
     scope.withdrawReport();
-    show(
-        AddonReason.UninstallHeld,
-        "%s, but release %s stays because %s. Revert the change, or annotate HelmReleaseProxy %s with %s=true to uninstall. Delete that object to leave the release unmanaged"
-            .formatted(
-                cause,
-                memory.deployed,
-                hold,
-                scope.object().getMetadata().getName(),
-                Protection.ALLOW_DELETION));
+    show(AddonReason.UninstallHeld, message);
   }
 
-  private void uninstall() {
+  private void showConflict(String message) {
+    scope.withdrawReport();
+    show(AddonReason.ReleaseConflict, message);
+  }
+
+  /** The chart no longer wants its release, which is handed over, kept or uninstalled. */
+  private void abandon() {
     String cause =
         "HelmChartProxy "
             + chart.name()
             + (chart.deleted() ? " is deleted" : " no longer selects the Cluster");
-    List<Place> obsolete = findObsolete();
-    Optional<ChartView> successor = claims.findPendingSuccessor(!obsolete.isEmpty());
-    Optional<String> hold = findHold();
+    if (memory.attempt == null && claims.isChangedByAnother()) {
+      // After a revert, Helm's record tells whether the release is still as this chart left it.
+      memory.attempt = ChildNames.suffix(16, scope.uid(), "handover");
+    }
+    Optional<ChartView> heir = claims.findHeir();
+    heir.or(claims::findPossibleSuccessor).ifPresent(next -> memory.possibleSuccessor = next.name());
+    if (heir.isPresent()) {
+      awaitHeir(cause, heir.get());
+    } else {
+      uninstall(cause);
+    }
+  }
+
+  /** The HelmReleaseProxy stays until Helm has carried the handover out, so a revert finds it. */
+  private void awaitHeir(String cause, ChartView heir) {
+    Optional<String> hold =
+        memory.findDeployed().flatMap(place -> holds.findReplacementHold(chart, heir, place));
+    boolean replaces = !claims.findDeployedChart(chart).equals(heir.chartName());
+    if ((replaces && chart.isOnce()) || (hold.isPresent() && leavesUnmanaged())) {
+      scope.drop(cause + ", and leaves its release installed");
+    } else if (hold.isPresent()) {
+      showHold(hold.get());
+    } else {
+      scope.withdrawReport();
+      boolean held =
+          claims
+              .findProxy(heir)
+              .map(HelmReleaseProxy::getStatus)
+              .map(status -> Conditions.reason(status.conditions, "Ready"))
+              .filter(AddonReason.RolloutHeld.name()::equals)
+              .isPresent();
+      show(
+          held ? AddonReason.RolloutHeld : AddonReason.HelmReleasePending,
+          "%s. Its release stays until HelmChartProxy %s has taken it over"
+              .formatted(cause, heir.name()));
+    }
+  }
+
+  private boolean leavesUnmanaged() {
+    return chart.deleted() && chart.kept();
+  }
+
+  private void uninstall(String cause) {
+    List<Place> obsolete = holds.findObsolete();
+    Optional<ChartView> replacement =
+        obsolete.isEmpty() ? Optional.empty() : claims.findPendingReplacement();
+    Optional<String> hold = holds.findUninstallHold(cause);
     String token = ChildNames.suffix(16, scope.uid(), "uninstall");
-    if (successor.isPresent()) {
+    if (replacement.isPresent()) {
       // One permit covers both releases.
       report(Distance.OUTDATED, token);
       show(
           AddonReason.HelmReleasePending,
           "%s. Its release stays until HelmChartProxy %s can replace it"
-              .formatted(cause, successor.get().name()));
-    } else if (hold.isPresent() && !(chart.deleted() && chart.kept())) {
-      showHold(cause, hold.get());
+              .formatted(cause, replacement.get().name()));
+    } else if (hold.isPresent() && !leavesUnmanaged()) {
+      showHold(hold.get());
     } else if (obsolete.isEmpty()) {
       scope.drop(cause + (memory.deployed == null ? "" : ", and leaves its release installed"));
     } else {
@@ -280,7 +346,15 @@ final class ReleaseStep {
           (deployed ? "Release " : "Any failed install of ") + first + " is to be uninstalled")) {
         change(
             new HelmWork.Change(
-                chart.name(), obsolete, null, null, 0, first, memory.deployed, null),
+                chart.name(),
+                obsolete,
+                null,
+                null,
+                0,
+                first,
+                memory.deployed,
+                null,
+                new HelmWork.Verdict(null, false)),
             token,
             chart.revision(),
             "Helm uninstalls " + (deployed ? "release " : "any failed install of ") + first);

@@ -15,6 +15,7 @@ import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.Manifests;
 import io.clusterapi.model.operations.MaintenanceWindow;
+import io.clusterapi.model.operations.Protection;
 import io.clusterapi.model.rollout.PendingChange;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
@@ -92,6 +93,29 @@ abstract class HelmReleaseFixture {
     change.accept(object);
     plane.put(object);
     return settle();
+  }
+
+  List<String> editChart(String name, Consumer<HelmChartProxy> change) {
+    return edit(HelmChartProxy.class, name, change);
+  }
+
+  List<String> deleteChart(String name) {
+    plane.delete(plane.sharedNamed(HelmChartProxy.class, name).orElseThrow());
+    return settle();
+  }
+
+  List<String> protect() {
+    return edit(
+        Cluster.class,
+        "c1",
+        cluster -> cluster.getMetadata().setAnnotations(Map.of(Protection.ANNOTATION, "true")));
+  }
+
+  List<String> allow(String chart) {
+    return edit(
+        HelmReleaseProxy.class,
+        ReleasePlanner.nameOf(chart, "c1"),
+        release -> release.getMetadata().setAnnotations(Map.of(Protection.ALLOW_DELETION, "true")));
   }
 
   List<String> unlabel() {

@@ -19,7 +19,6 @@ import io.clusterapi.model.rollout.UninstallGuard;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -205,22 +204,6 @@ class HelmReleaseTest extends HelmReleaseFixture {
     assertThat(setValues("b")).isEmpty();
     assertThat(unlabel()).isEmpty();
     assertThat(plane.all(HelmReleaseProxy.class)).isEmpty();
-  }
-
-  private List<String> editChart(String name, Consumer<HelmChartProxy> change) {
-    return edit(HelmChartProxy.class, name, change);
-  }
-
-  private List<String> deleteChart(String name) {
-    plane.delete(plane.sharedNamed(HelmChartProxy.class, name).orElseThrow());
-    return settle();
-  }
-
-  private List<String> protect() {
-    return edit(
-        Cluster.class,
-        "c1",
-        cluster -> cluster.getMetadata().setAnnotations(Map.of(Protection.ANNOTATION, "true")));
   }
 
   @ParameterizedTest
