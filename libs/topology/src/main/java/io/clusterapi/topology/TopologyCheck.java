@@ -184,12 +184,23 @@ public final class TopologyCheck {
   private static Optional<String> checkCorrection(
       ObjectNode existing, String wanted, List<Machine> machines) {
     String stored = version(existing);
-    if (VersionCorrection.isAllowed(stored, wanted, machines)) {
+    boolean patchRevert = VersionCorrection.isPatchRevert(stored, wanted, machines);
+    if (VersionCorrection.isAllowed(stored, wanted, machines)
+        || (patchRevert && isUpgrading(existing))) {
       return Optional.empty();
     }
     if (parse(wanted).isLowerThan(parse(stored))) {
-      return VersionCorrection.findDowngrade(wanted, machines)
-          .or(() -> Optional.of("cannot be downgraded from " + stored));
+      String problem =
+          VersionCorrection.findDowngrade(wanted, machines)
+              .orElse(
+                  "cannot be downgraded from %s%s; keep that version"
+                      .formatted(stored, patchRevert ? ", because the upgrade has completed" : ""));
+      // Only a control plane with Machines has snapshots.
+      return Optional.of(
+          machines.isEmpty()
+              ? problem
+              : "%s, or roll back to a snapshot with: clusterctl upgrade undo %s"
+                  .formatted(problem, existing.at("/metadata/name").asText()));
     }
     String cause =
         owesLastHook(existing)

@@ -63,7 +63,8 @@ record UpgradePlanner(
         cluster.getMetadata().getAnnotations() == null
             ? Map.of()
             : cluster.getMetadata().getAnnotations();
-    if (target.equals(annotations.get(TopologyLabels.UNDO_UPGRADE))) {
+    if (target.equals(annotations.get(TopologyLabels.UNDO_UPGRADE))
+        || revertsPatch(target, current.controlPlane().get())) {
       Optional<UpgradeSteps> back = findWayBack(target, current.controlPlane().get(), workers);
       if (back.isPresent()) {
         return back.get();
@@ -91,6 +92,14 @@ record UpgradePlanner(
         .findDue()
         .map(call -> planner.steps(true).heldBy(call, target))
         .orElse(free);
+  }
+
+  /** The workers may be unable to finish the upgrade, so its revert must not wait for them. */
+  private static boolean revertsPatch(String target, ControlPlaneFacts controlPlane) {
+    return controlPlane.kind().equals("KubeadmControlPlane")
+        && controlPlane.initialized()
+        && !controlPlane.isUpgrading()
+        && VersionCorrection.lowersOnlyPatch(controlPlane.version(), target);
   }
 
   /** All newer parts take the target at once, without hooks. Empty if no part is newer. */

@@ -32,6 +32,20 @@ public final class VersionCorrection {
         && findDowngrade(wanted, machines).isEmpty();
   }
 
+  /**
+   * Whether the edit lowers only the patch version of a control plane that runs the stored version.
+   * That is safe while the workers have not finished, because no stored format changes.
+   */
+  public static boolean isPatchRevert(String stored, String wanted, List<Machine> machines) {
+    return lowersOnlyPatch(stored, wanted)
+        && joinedVersions(machines).stream().distinct().toList().equals(List.of(stored));
+  }
+
+  static boolean lowersOnlyPatch(String from, String to) {
+    return UpgradeVersions.minor(to) == UpgradeVersions.minor(from)
+        && UpgradeVersions.coerce(to).isLowerThan(UpgradeVersions.coerce(from));
+  }
+
   /** The refusal if a Machine of a newer minor version has joined the control plane. */
   public static Optional<String> findDowngrade(String wanted, List<Machine> machines) {
     return joinedVersions(machines).stream()

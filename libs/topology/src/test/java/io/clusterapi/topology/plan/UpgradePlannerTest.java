@@ -122,7 +122,8 @@ class UpgradePlannerTest {
     "v1.35.3, v1.34.6, v1.33.9 v1.34.6, ''",
     "v1.34.66, v1.33.9, '', cannot be downgraded from v1.34.66",
     "v1.34.66, v1.33.1, v1.33.9, cannot be downgraded from v1.34.66",
-    "v1.34.6, v1.34.2, v1.34.6, cannot be downgraded from v1.34.6",
+    "v1.34.6, v1.34.2, v1.34.6, ''",
+    "v1.34.6, v1.33.9, v1.34.6, a control-plane Machine runs v1.34.6",
     "v1.35.3, v1.33.9, v1.33.9 v1.34.6, a control-plane Machine runs v1.34.6",
     "v1.34.6, v1.35.3, v1.33.9, cannot change while the upgrade to v1.34.6 is in progress",
   })
@@ -151,6 +152,38 @@ class UpgradePlannerTest {
     assertThat(errors)
         .hasSize(refusal.isEmpty() ? 0 : 1)
         .allMatch(error -> error.detail().contains(refusal));
+  }
+
+  @Test
+  void aCompletedUpgradeIsNotReverted() throws IOException {
+    ExampleClass world = new ExampleClass();
+    world.clusterClass.getSpec().kubernetesVersions = null;
+    ObjectNode before = Mapper.toTree(world.cluster);
+    before.withObject("/spec/topology").put("version", "v1.34.6");
+    ObjectNode after = before.deepCopy();
+    after.withObject("/spec/topology").put("version", "v1.34.2");
+    List<Machine> machines = List.of(ExampleClass.controlPlaneMachine("v1.34.6", true));
+
+    assertThat(
+            TopologyCheck.complete(
+                after, Optional.of(before), world.clusterClass.getSpec(), machines))
+        .singleElement()
+        .asString()
+        .contains("spec.topology.version", "v1.34.6", "has completed", "clusterctl upgrade undo");
+  }
+
+  @Test
+  void theRevertOfAPatchDoesNotWaitForWorkersThatCannotFinish() {
+    ObjectNode upgraded = controlPlane("v1.34.6", "v1.34.6").put("kind", "KubeadmControlPlane");
+
+    UpgradeSteps steps =
+        plan(
+            "v1.34.1",
+            List.of(upgraded),
+            new WorkersFacts(WorkerKind.DEPLOYMENT, "md", "c-md", "v1.34.6", true, false));
+
+    assertThat(steps.controlPlane().version()).isEqualTo("v1.34.1");
+    assertThat(steps.workers().get("md").version()).isEqualTo("v1.34.1");
   }
 
   @ParameterizedTest
