@@ -133,15 +133,14 @@ class ControlPlaneRulesTest {
   }
 
   @Test
-  void coreDnsCannotBeDowngraded() {
-    assertThat(refusals(valid(KCP), with(KCP, CLUSTER + ".dns.imageTag", "v1.11.3")))
+  void aLowerCoreDnsTagIsAcceptedWithAWarning() {
+    ObjectNode stored = Objects.create(valid(KCP)).object();
+
+    assertThat(
+            Objects.update(stored, with(stored, CLUSTER + ".dns.imageTag", "v1.11.3")).warnings())
         .singleElement()
         .asString()
-        .contains("CoreDNS cannot be downgraded from v1.12.0");
-    ObjectNode skipped = with(KCP, CLUSTER + ".dns.imageTag", "v1.11.3");
-    skipped =
-        with(skipped, "metadata.annotations", "{controlplane.cluster.x-k8s.io/skip-coredns: ''}");
-    assertThat(refusals(valid(KCP), skipped)).isEmpty();
+        .contains("dns.imageTag", "v1.12.0");
   }
 
   @ParameterizedTest

@@ -86,12 +86,6 @@ public final class LateEdits {
                     "only the creation or a restore of the cluster uses it. Other Machines use"
                         + " joinConfiguration"));
     warnIfChanged(join + "discovery", ONLY_NEW);
-    for (String field : List.of("imageRepository", "dns/imageRepository", "dns/imageTag")) {
-      String pointer = KUBEADM + "/clusterConfiguration/" + field;
-      if (object.at(pointer).isMissingNode()) {
-        warnIfChanged(pointer, "without this field, the cluster's add-ons keep their images");
-      }
-    }
   }
 
   private boolean isPast(String milestone) {

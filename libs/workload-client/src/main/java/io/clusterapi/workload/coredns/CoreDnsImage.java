@@ -16,6 +16,9 @@ public record CoreDnsImage(String repository, String tag) {
   /** kubeadm's tags have no suffix, and since 1.8 they begin with "v". */
   private static final Pattern KUBEADM_TAG = Pattern.compile("(v\\d+\\.\\d+|1\\.[0-7])\\.\\d+");
 
+  /** Older versions lack options that kubeadm writes into the Corefile. */
+  private static final CoreDnsVersion OLDEST_DOWNGRADE = new CoreDnsVersion(1, 10, 0);
+
   /** The image's names before v1.8.0 and in the old registry, which gets no new images. */
   private static final Set<String> FORMER =
       Set.of("k8s.gcr.io/coredns", "k8s.gcr.io/coredns/coredns", "registry.k8s.io/coredns");
@@ -27,9 +30,19 @@ public record CoreDnsImage(String repository, String tag) {
    * @param imageRepository repository of all images
    * @param dnsRepository repository of the CoreDNS image
    * @param dnsTag tag of the CoreDNS image
+   * @param resetsTag whether the spec had a tag before, so that kubeadm's choice replaces any other
    */
   public record Wanted(
-      String kubernetesVersion, String imageRepository, String dnsRepository, String dnsTag) {}
+      String kubernetesVersion,
+      String imageRepository,
+      String dnsRepository,
+      String dnsTag,
+      boolean resetsTag) {
+    public Wanted(
+        String kubernetesVersion, String imageRepository, String dnsRepository, String dnsTag) {
+      this(kubernetesVersion, imageRepository, dnsRepository, dnsTag, false);
+    }
+  }
 
   public static CoreDnsImage of(String text) {
     int name = text.lastIndexOf('/') + 1;
@@ -48,7 +61,7 @@ public record CoreDnsImage(String repository, String tag) {
    * The image that kubeadm would install, unless the running image is newer or has a tag of another
    * form. An explicit tag overrides kubeadm's choice.
    *
-   * @throws CorefileException when the wanted tag is older: the configuration only migrates forward
+   * @throws CorefileException when the wanted tag is too old for the running configuration
    */
   public CoreDnsImage upgraded(Wanted wanted) {
     if (version().isEmpty()) {
@@ -64,21 +77,30 @@ public record CoreDnsImage(String repository, String tag) {
     String next = wanted.dnsTag();
     if (next.isEmpty()) {
       next = CoreDnsVersion.tagOf(wanted.kubernetesVersion());
-      if (!KUBEADM_TAG.matcher(tag).matches()
-          || !version().get().isBefore(CoreDnsVersion.ofTag(next).orElseThrow())) {
+      CoreDnsVersion usual = CoreDnsVersion.ofTag(next).orElseThrow();
+      boolean outdated = KUBEADM_TAG.matcher(tag).matches() && version().get().isBefore(usual);
+      if (!outdated && !(wanted.resetsTag() && canChangeTo(usual))) {
         next = tag;
       }
     }
     Optional<CoreDnsVersion> target = CoreDnsVersion.ofTag(next);
-    if (target.isEmpty() || target.get().isBefore(version().get())) {
+    if (target.isEmpty() || !canChangeTo(target.get())) {
       throw new CorefileException(
           "clusterConfiguration.dns.imageTag is "
               + next
               + ", and CoreDNS runs "
               + tag
-              + ": downgrades are not supported; set that tag or a newer one");
+              + ": the older version may not read the Corefile; set at least "
+              + OLDEST_DOWNGRADE
+              + ", or the running tag");
     }
     return new CoreDnsImage(repository(wanted, target.get()), next);
+  }
+
+  private boolean canChangeTo(CoreDnsVersion target) {
+    CoreDnsVersion running = version().orElseThrow();
+    return !target.isBefore(OLDEST_DOWNGRADE)
+        || !target.isBefore(new CoreDnsVersion(running.major(), running.minor(), 0));
   }
 
   private String repository(Wanted wanted, CoreDnsVersion version) {

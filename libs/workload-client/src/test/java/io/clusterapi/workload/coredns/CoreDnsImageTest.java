@@ -22,7 +22,7 @@ class CoreDnsImageTest {
     "v1.35.3+fips, v1.13.1",
     "v1.36.1, v1.14.2",
     "v1.37.0, v1.14.6",
-    "v1.40.0, v1.14.6"
+    "v1.37.9, v1.14.6"
   })
   void theTagBelongsToTheVersionOfKubernetes(String kubernetes, String tag) {
     assertThat(CoreDnsVersion.tagOf(kubernetes)).isEqualTo(tag);
@@ -44,6 +44,9 @@ class CoreDnsImageTest {
     // The official registries have the longer name only from 1.8.
     "registry.k8s.io/coredns:1.6.9, '', '', 1.7.1, registry.k8s.io/coredns:1.7.1",
     "k8s.gcr.io/coredns/coredns:v1.8.6, k8s.gcr.io, '', v1.9.3, k8s.gcr.io/coredns/coredns:v1.9.3",
+    // The revert of a tag.
+    "a.io/coredns:v1.12.0, '', '', v1.11.3, a.io/coredns:v1.11.3",
+    "a.io/coredns:v1.9.4, '', '', v1.9.3, a.io/coredns:v1.9.3",
     // Somebody upgraded it by hand.
     "registry.k8s.io/coredns/coredns:v1.13.1, '', '', '', registry.k8s.io/coredns/coredns:v1.13.1",
     "a.io/coredns:v1.12.1-vendor.3, '', '', '', a.io/coredns:v1.12.1-vendor.3",
@@ -57,13 +60,13 @@ class CoreDnsImageTest {
   }
 
   @Test
-  void anOlderTagIsRefused() {
+  void aTagThatMayNotReadTheCorefileIsRefused() {
     assertThatThrownBy(
             () ->
                 CoreDnsImage.of("a.io/coredns:v1.12.0")
-                    .upgraded(new Wanted("v1.34.0", "", "", "v1.11.3")))
+                    .upgraded(new Wanted("v1.34.0", "", "", "v1.9.3")))
         .isInstanceOf(CorefileException.class)
-        .hasMessageContaining("clusterConfiguration.dns.imageTag is v1.11.3")
+        .hasMessageContaining("clusterConfiguration.dns.imageTag is v1.9.3")
         .hasMessageContaining("runs v1.12.0");
   }
 

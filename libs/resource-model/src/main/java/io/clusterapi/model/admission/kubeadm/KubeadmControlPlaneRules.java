@@ -151,12 +151,10 @@ public final class KubeadmControlPlaneRules implements Rules {
     Semver from = ImageTags.version(before);
     Semver to = ImageTags.version(after);
     if (from != null && to != null && to.isLowerThan(from)) {
-      problems.invalid(
-          CLUSTER + ".dns.imageTag",
-          after,
-          "CoreDNS cannot be downgraded from "
-              + before
-              + ": its configuration is only migrated forward");
+      problems.warn(
+          ("%s.dns.imageTag: %s is older than %s. The condition AddOnsUpToDate reports if CoreDNS"
+                  + " cannot be downgraded")
+              .formatted(CLUSTER, after, before));
     }
   }
 }

@@ -44,7 +44,11 @@ class UpdateCoreDns implements OperationHandler {
           .coreDns()
           .upgrade(
               new CoreDnsImage.Wanted(
-                  request.text("version"), request.text("imageRepository"), repository, tag));
+                  request.text("version"),
+                  request.text("imageRepository"),
+                  repository,
+                  tag,
+                  Boolean.parseBoolean(request.text("resetsTag"))));
     } catch (CorefileException e) {
       // The user has to change the spec or the cluster. The planner retries after a pause.
       throw OperationFailure.terminal("CoreDnsNotUpgraded", e.getMessage());

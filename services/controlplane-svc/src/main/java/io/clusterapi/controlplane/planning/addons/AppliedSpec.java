@@ -51,6 +51,11 @@ record AppliedSpec(
     return new AppliedSpec(hash, running, failed, problem);
   }
 
+  /** Whether the wanted value is written, and no other write can replace it. */
+  boolean isSettled(String wanted) {
+    return running.isEmpty() && wanted.equals(hash);
+  }
+
   /** Whether a write should begin now. */
   boolean isDue(String wanted) {
     return running.isEmpty() && !failed && !wanted.equals(hash);

@@ -28,12 +28,21 @@ public final class CoreDnsSync {
     String hash = hash(controlPlane);
     AppliedSpec written =
         AppliedSpec.collect(UPDATE, skipped ? "" : hash, scope.memory().coreDnsSynced(), scope);
+    boolean settled = skipped || written.isSettled(hash);
+    String repositories =
+        text(controlPlane, configuration -> configuration.imageRepository)
+            + text(controlPlane, CoreDnsSync::repository);
+    boolean resetsRepository =
+        ImageOverride.COREDNS_REPOSITORY.trackRemoval(repositories, settled, scope);
+    boolean resetsTag =
+        ImageOverride.COREDNS_TAG.trackRemoval(
+            text(controlPlane, CoreDnsSync::tag), settled, scope);
     if (!skipped && written.isDue(hash)) {
       scope
           .operation(UPDATE, hash)
           .begin(
               hash,
-              request(scope),
+              request(scope, resetsRepository, resetsTag),
               Note.of(
                   ControlPlaneReason.UpdatingCoreDns,
                   "updating Deployment kube-system/coredns for the control plane's version %s",
@@ -60,12 +69,17 @@ public final class CoreDnsSync {
         text(controlPlane, CoreDnsSync::tag));
   }
 
-  private static String request(ControlPlaneScope scope) {
+  private static String request(
+      ControlPlaneScope scope, boolean resetsRepository, boolean resetsTag) {
     KubeadmControlPlane controlPlane = scope.object();
     ObjectNode request = scope.request();
     request.put("version", controlPlane.getSpec().version);
     request.put(
-        "imageRepository", text(controlPlane, configuration -> configuration.imageRepository));
+        "imageRepository",
+        resetsRepository
+            ? ImageOverride.KUBEADM_REPOSITORY
+            : text(controlPlane, configuration -> configuration.imageRepository));
+    request.put("resetsTag", resetsTag);
     request.put("dnsImageRepository", text(controlPlane, CoreDnsSync::repository));
     request.put("dnsImageTag", text(controlPlane, CoreDnsSync::tag));
     return request.toString();

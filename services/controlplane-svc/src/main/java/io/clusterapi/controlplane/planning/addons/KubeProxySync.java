@@ -26,12 +26,16 @@ public final class KubeProxySync {
     // If kube-proxy is skipped, no hash is wanted, so a retrying update is given up.
     AppliedSpec written =
         AppliedSpec.collect(UPDATE, skipped ? "" : hash, scope.memory().kubeProxySynced(), scope);
+    String declared = imageRepository(controlPlane);
+    boolean removed =
+        ImageOverride.KUBE_PROXY_REPOSITORY.trackRemoval(
+            declared, skipped || written.isSettled(hash), scope);
     if (!skipped && written.isDue(hash)) {
       scope
           .operation(UPDATE, hash)
           .begin(
               hash,
-              request(scope),
+              request(scope, removed ? ImageOverride.KUBEADM_REPOSITORY : declared),
               Note.of(
                   ControlPlaneReason.UpdatingKubeProxy,
                   "updating DaemonSet kube-system/kube-proxy to the control plane's version %s",
@@ -46,11 +50,11 @@ public final class KubeProxySync {
     return ChildNames.token(controlPlane.getSpec().version, imageRepository(controlPlane));
   }
 
-  private static String request(ControlPlaneScope scope) {
+  private static String request(ControlPlaneScope scope, String repository) {
     KubeadmControlPlane controlPlane = scope.object();
     ObjectNode request = scope.request();
     request.put("version", controlPlane.getSpec().version);
-    request.put("imageRepository", imageRepository(controlPlane));
+    request.put("imageRepository", repository);
     return request.toString();
   }
 

@@ -30,6 +30,7 @@ import java.util.TreeSet;
  * @param kubeProxySynced hash of the settings last applied to kube-proxy; null while unknown, as
  *     after an adoption or an upgrade from a release without this field
  * @param coreDnsSynced hash of the settings last applied to CoreDNS; null while unknown
+ * @param imageOverrides the image fields of the spec that an add-on may still follow
  * @param certificatesConfirmed when each Machine's expiry date was last checked, by its name.
  *     Release 0.6 stores the confirmed expiry date instead; each reads again after the other
  * @param unservedSince epoch milliseconds since when no Machine of an available control plane has
@@ -57,6 +58,7 @@ public record ControlPlaneMemory(
     String configMapSynced,
     String kubeProxySynced,
     String coreDnsSynced,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> imageOverrides,
     Map<String, String> certificatesConfirmed,
     Long unservedSince,
     Unanswered asked,
@@ -69,6 +71,9 @@ public record ControlPlaneMemory(
   public ControlPlaneMemory {
     if (restores == null) {
       restores = List.of();
+    }
+    if (imageOverrides == null) {
+      imageOverrides = List.of();
     }
     if (keys == null) {
       keys = Map.of();
@@ -87,7 +92,7 @@ public record ControlPlaneMemory(
   public static final ControlPlaneMemory NOTHING =
       new ControlPlaneMemory(
           0, null, null, List.of(), Map.of(), 0, List.of(), List.of(), null, Map.of(), null, null,
-          null, Map.of(), null, null, List.of(), null, null);
+          null, List.of(), Map.of(), null, null, List.of(), null, null);
 
   public ControlPlaneMemory withMachine(boolean init, String name) {
     return with(

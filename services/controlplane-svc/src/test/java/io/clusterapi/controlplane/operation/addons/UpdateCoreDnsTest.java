@@ -120,9 +120,9 @@ class UpdateCoreDnsTest {
 
   @Test
   void aTagItCannotGoBackToIsToldToItsUser() {
-    assertThatThrownBy(() -> update("v1.10.1"))
+    assertThatThrownBy(() -> update("v1.9.3"))
         .isInstanceOf(OperationFailure.class)
-        .hasMessageContaining("clusterConfiguration.dns.imageTag is v1.10.1");
+        .hasMessageContaining("clusterConfiguration.dns.imageTag is v1.9.3");
     assertThat(written).isEmpty();
   }
 
