@@ -46,6 +46,37 @@ class NetworkEditsTest {
   }
 
   @Test
+  void withoutKubeadmConfigOnlyTheEndpointThatWorksIsAccepted() throws Exception {
+    storePaused(original);
+    assertThatThrownBy(() -> live.write(paused(withOtherHost())))
+        .hasMessageContainingAll("spec.controlPlaneEndpoint", OTHER_HOST, "kubeconfig");
+
+    storePaused(withOtherHost());
+    live.write(paused(original));
+
+    live.write(original);
+    assertThat(live.settle()).as(live.cluster()::description).isTrue();
+  }
+
+  @Test
+  void theClusterRepeatsADifferenceOfItsAwsCluster() throws Exception {
+    String api = "infrastructure.cluster.x-k8s.io/v1beta2";
+    ObjectNode patch = stack.api().get(api, "AWSCluster", "live", "live").orElseThrow();
+    ObjectNode subnet = (ObjectNode) patch.retain("spec").at("/spec/network/subnets/0");
+
+    subnet.put("isIpv6", true);
+    stack.api().patch(api, "AWSCluster", "live", "live", patch);
+    assertThat(live.settle()).isFalse();
+    assertThat(live.reason()).isEqualTo("DeclaredValueDiffers");
+    assertThat(Conditions.message(Conditions.read(live.stored()), "NetworkAsDeclared"))
+        .contains("AWSCluster", "isIpv6");
+
+    subnet.remove("isIpv6");
+    stack.api().patch(api, "AWSCluster", "live", "live", patch);
+    assertThat(live.settle()).isTrue();
+  }
+
+  @Test
   void theRevertOfAStoredEndpointRepairsTheKubeconfig() throws Exception {
     storeAsRelease07(withOtherHost());
     assertThat(live.settle()).isFalse();
@@ -88,19 +119,32 @@ class NetworkEditsTest {
 
   /** Stores the spec without status.kubeadm, and starts cluster-svc again, as an upgrade does. */
   private void storeAsRelease07(ObjectNode cluster) throws Exception {
-    ObjectNode paused = live.stored();
-    paused.withObject("/spec").put("paused", true);
-    live.write(paused);
-    live.settle();
-    String patch = "{\"status\":{\"kubeadm\":null}}";
-    assertThat(stack.http().send("PATCH", PATH, "application/merge-patch+json", patch).code())
-        .isEqualTo(200);
-    paused = cluster.deepCopy();
-    paused.withObject("/spec").put("paused", true);
-    live.write(paused);
+    storePaused(cluster);
     stack.local().stop(Component.CLUSTER);
     stack.local().startService(Component.CLUSTER);
     live.settle();
     live.write(cluster);
+  }
+
+  /** Stores the spec without status.kubeadm. The pause keeps the planner from adding it again. */
+  private void storePaused(ObjectNode cluster) throws Exception {
+    live.write(paused(live.stored()));
+    live.settle();
+    String host = cluster.at("/spec/controlPlaneEndpoint/host").asText();
+    patchKubeadmStatus("{\"controlPlaneEndpoint\":\"" + host + "\"}");
+    live.write(paused(cluster));
+    patchKubeadmStatus("null");
+  }
+
+  private void patchKubeadmStatus(String json) throws Exception {
+    String patch = "{\"status\":{\"kubeadm\":" + json + "}}";
+    assertThat(stack.http().send("PATCH", PATH, "application/merge-patch+json", patch).code())
+        .isEqualTo(200);
+  }
+
+  private static ObjectNode paused(ObjectNode cluster) {
+    ObjectNode paused = cluster.deepCopy();
+    paused.withObject("/spec").put("paused", true);
+    return paused;
   }
 }

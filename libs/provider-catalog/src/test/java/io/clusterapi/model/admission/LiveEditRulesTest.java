@@ -104,15 +104,12 @@ class LiveEditRulesTest {
   }
 
   @Test
-  void onlyTheRemovalOfAnImageRepositoryWarns() {
-    String field = "spec.kubeadmConfigSpec.clusterConfiguration.imageRepository";
-    ObjectNode created =
-        Objects.create(Objects.with("KubeadmControlPlane", field, "a.example.com")).object();
-    ObjectNode stored =
-        Objects.with(created, "status.initialization.controlPlaneInitialized", "true");
+  void anEditOfARangeWarnsWhileTheRunningRangesAreUnknown() {
+    ObjectNode unread =
+        Objects.with(running(), "status", "{initialization: {controlPlaneInitialized: true}}");
 
-    assertThat(edit(stored, field, "registry.k8s.io")).isEmpty();
-    assertThat(edit(stored, field, null)).hasSize(1);
+    assertThat(edit(unread, "spec.clusterNetwork.pods.cidrBlocks", "[172.20.0.0/16]")).hasSize(1);
+    assertThat(edit(unread, "spec.paused", "true")).isEmpty();
   }
 
   private static List<String> edit(ObjectNode stored, String path, String yaml) {

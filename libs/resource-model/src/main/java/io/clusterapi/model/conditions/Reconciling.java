@@ -22,6 +22,11 @@ public final class Reconciling {
 
   public static final String DIFFERS = "DeclaredValueDiffers";
 
+  /** The reason while the network that a cluster uses is unknown. */
+  public static final String UNVERIFIED = "NetworkNotVerified";
+
+  private static final String AS_DECLARED = "AsDeclared";
+
   private static final Set<String> KINDS =
       Set.of("Cluster", "KubeadmControlPlane", "MachineDeployment", "MachinePool");
   private static final String TOPOLOGY = "TopologyReconciled";
@@ -33,6 +38,39 @@ public final class Reconciling {
 
   public static Condition ofOwner(List<Condition> conditions) {
     return sum(conditions, List.of("MachinesReady", "MachinesUpToDate"));
+  }
+
+  /** The bootstrap data of a pool's next instance belongs to no Machine. */
+  public static Condition ofPool(List<Condition> conditions) {
+    return unless(ofOwner(conditions), findPoolBootstrap(conditions, ""));
+  }
+
+  /**
+   * Why a worker group may differ from its spec, although its Machines are up to date.
+   *
+   * @param group a MachineDeployment or a MachinePool
+   */
+  public static Optional<Condition> findDoubt(Source group) {
+    String title = group.kind() + " " + group.name();
+    return Conditions.isTrue(group.conditions(), "Paused")
+        ? Optional.of(ofPausedPart(title))
+        : findPoolBootstrap(group.conditions(), title + ": ");
+  }
+
+  private static Optional<Condition> findPoolBootstrap(List<Condition> conditions, String prefix) {
+    return Conditions.get(conditions, "BootstrapConfigReady")
+        .filter(ready -> !ready.getStatus().equals(Conditions.TRUE))
+        .map(ready -> busy((prefix + "Waiting for bootstrap data. " + ready.getMessage()).strip()));
+  }
+
+  /** Waiting would not end a pause, so Helm and Flux must not wait. */
+  public static Condition ofPausedPart(String title) {
+    return Conditions.of(TYPE, false, "Paused", title + " is paused, and applies no edits");
+  }
+
+  /** The sum, or the doubt in place of the reason AsDeclared. */
+  public static Condition unless(Condition sum, Optional<Condition> doubt) {
+    return sum.getReason().equals(AS_DECLARED) ? doubt.orElse(sum) : sum;
   }
 
   public static Condition ofCluster(List<Condition> conditions, Long generation) {
@@ -80,7 +118,7 @@ public final class Reconciling {
         .filter(type -> !Conditions.status(conditions, type).equals(statusAtRest(type)))
         .findFirst()
         .map(type -> busy("Waiting until " + type + " is " + statusAtRest(type)))
-        .orElseGet(() -> Conditions.of(TYPE, false, "AsDeclared", ""));
+        .orElseGet(() -> Conditions.of(TYPE, false, AS_DECLARED, ""));
   }
 
   private static String statusAtRest(String type) {

@@ -91,6 +91,11 @@ record Kubeconfig(
             .map(proxy -> WorkloadProxy.require(proxy, url(cluster), allowedProxies)));
   }
 
+  static String serverOf(String text) {
+    Config kubeconfig = read(text);
+    return url(cluster(kubeconfig, currentContext(kubeconfig).getCluster()));
+  }
+
   /** A new kubeconfig with only the fields that {@link #parse} has checked. */
   static ObjectNode rewrite(String text, List<String> allowedProxies) {
     Kubeconfig checked = parse(text, allowedProxies);

@@ -103,6 +103,7 @@ class TopologyAdmission extends ModelRules {
   public Uni<ObjectNode> completed(Kind kind, ObjectNode object, Optional<ObjectNode> existing) {
     return kind.equals(CLUSTER) && existing.isPresent()
         ? ProtectedHolds.checkLabels(store, existing.get(), object)
+            .chain(() -> new UnverifiedEndpoint(objects, threads).check(object, existing.get()))
             .chain(() -> completeTopology(kind, object, existing))
         : completeTopology(kind, object, existing);
   }

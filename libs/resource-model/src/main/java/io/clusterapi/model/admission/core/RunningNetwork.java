@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * Compares a Cluster's spec with the network that {@code kubeadm init} has set up, and that no edit
  * changes (ADR 0093).
  *
- * @param running the Cluster's {@code status.kubeadm}; while it is missing, nothing differs
+ * @param running the Cluster's {@code status.kubeadm}; missing until kubeadm-config is read
  */
 public record RunningNetwork(JsonNode running) {
   private static final String ENDPOINT = "spec.controlPlaneEndpoint";
@@ -53,14 +53,12 @@ public record RunningNetwork(JsonNode running) {
   /** Rejects an endpoint that would cut the cluster off, and warns of other ineffective edits. */
   void checkEdit(ObjectNode cluster, ObjectNode old, Problems problems) {
     if (running.isMissingNode()) {
+      warnOfUnverifiedEdits(cluster, old, problems);
       return;
     }
     String endpoint = endpoint(cluster);
     // If the stored endpoint does not work, the edit may be its repair.
-    boolean works =
-        !endpoint(old).isEmpty()
-            && serves(old)
-            && !Conditions.isFalse(Conditions.read(old), "RemoteConnectionProbe");
+    boolean works = !endpoint(old).isEmpty() && serves(old) && !isUnreachable(old);
     if (works && !serves(cluster)) {
       problems.invalid(
           ENDPOINT,
@@ -81,6 +79,39 @@ public record RunningNetwork(JsonNode running) {
         findDifference(setting, cluster).ifPresent(problems::warn);
       }
     }
+  }
+
+  /**
+   * The new endpoint of a reachable cluster whose {@code status.kubeadm} cannot tell if that
+   * endpoint works. The caller needs another proof.
+   */
+  public static Optional<String> findUnverifiedEndpoint(JsonNode cluster, ObjectNode old) {
+    boolean unknown = of(old).endpointInUse().isEmpty() && isInitializedByKubeadm(old);
+    return Optional.of(endpoint(cluster))
+        .filter(endpoint -> !endpoint.isEmpty() && !endpoint.equalsIgnoreCase(endpoint(old)))
+        .filter(any -> unknown && !isUnreachable(old));
+  }
+
+  private static void warnOfUnverifiedEdits(JsonNode cluster, JsonNode old, Problems problems) {
+    for (Setting setting : SETTINGS) {
+      String declared = setting.declaredIn(cluster);
+      if (isInitializedByKubeadm(old)
+          && !declared.isEmpty()
+          && !declared.equals(setting.declaredIn(old))) {
+        problems.warn(setting.field() + ": the cluster keeps the value that it was created with");
+      }
+    }
+  }
+
+  /** Without a control plane object, standalone Machines may have run kubeadm. */
+  private static boolean isInitializedByKubeadm(JsonNode cluster) {
+    return cluster.at("/status/initialization/controlPlaneInitialized").asBoolean()
+        && List.of("", "KubeadmControlPlane")
+            .contains(cluster.at("/spec/controlPlaneRef/kind").asText());
+  }
+
+  private static boolean isUnreachable(ObjectNode cluster) {
+    return Conditions.isFalse(Conditions.read(cluster), "RemoteConnectionProbe");
   }
 
   private Optional<String> findDifference(Setting setting, JsonNode cluster) {

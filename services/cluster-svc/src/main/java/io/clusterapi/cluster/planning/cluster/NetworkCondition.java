@@ -3,6 +3,7 @@ package io.clusterapi.cluster.planning.cluster;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.cluster.planning.state.ClusterSummary;
 import io.clusterapi.cluster.planning.workload.KubeadmObservation;
+import io.clusterapi.events.WorkloadObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.admission.core.RunningNetwork;
@@ -10,12 +11,36 @@ import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.conditions.Reconciling;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterStatus;
+import io.fabric8.kubernetes.api.model.Condition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Records the network that a cluster uses, and reports where its spec differs (ADR 0093). */
 final class NetworkCondition {
   private NetworkCondition() {}
+
+  /**
+   * The value of Reconciling while a kubeadm cluster's network is unknown. An unreadable
+   * kubeadm-config may stay so, and Helm and Flux must not wait for it.
+   */
+  static Optional<Condition> findUnverified(Cluster cluster, ClusterSummary summary) {
+    var controlPlane = cluster.getSpec().controlPlaneRef;
+    boolean usesKubeadm =
+        controlPlane == null
+            ? summary.workload().map(WorkloadObserved::getKubeadmConfigPresent).orElse(false)
+            : controlPlane.kind.equals("KubeadmControlPlane");
+    return usesKubeadm && cluster.getStatus().kubeadm == null
+        ? Optional.of(
+            Conditions.of(
+                Reconciling.TYPE,
+                false,
+                Reconciling.UNVERIFIED,
+                "The cluster's network settings have not been read yet. If this persists, check"
+                    + " that its ConfigMap kube-system/kubeadm-config has a ClusterConfiguration"
+                    + " with the section networking"))
+        : Optional.empty();
+  }
 
   static void update(Cluster cluster, ClusterSummary summary, ClusterSnapshot snapshot) {
     ClusterStatus status = cluster.getStatus();

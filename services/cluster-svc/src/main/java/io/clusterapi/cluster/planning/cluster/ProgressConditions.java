@@ -4,6 +4,7 @@ import io.clusterapi.cluster.planning.state.ClusterSummary;
 import io.clusterapi.cluster.planning.topology.TopologyOutcome;
 import io.clusterapi.cluster.planning.topology.TopologyStep;
 import io.clusterapi.events.ConditionStatus;
+import io.clusterapi.events.ControlPlaneObserved;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.conditions.Reconciling;
 import io.clusterapi.model.conditions.Stalled;
@@ -24,7 +25,9 @@ final class ProgressConditions {
     List<Condition> conditions = cluster.getStatus().conditions;
     Long generation = cluster.getMetadata().getGeneration();
     boolean available = Conditions.isTrue(conditions, "Available");
-    Condition sum = Reconciling.ofCluster(conditions, generation);
+    Condition sum =
+        Reconciling.unless(
+            Reconciling.ofCluster(conditions, generation), findDoubt(cluster, summary));
     Optional<Condition> ofPlane =
         summary.controlPlane().flatMap(plane -> findStall(plane.getConditions()));
     Optional<Condition> ofParts =
@@ -48,6 +51,40 @@ final class ProgressConditions {
     }
     cluster.getStatus().conditions =
         Reconciling.set(conditions, sum, stall, enabled, generation, summary.now());
+  }
+
+  /** Why the cluster may differ from its spec, although all its Machines are up to date. */
+  private static Optional<Condition> findDoubt(Cluster cluster, ClusterSummary summary) {
+    return summary
+        .workers()
+        .flatMap(workers -> ClusterConditions.find(workers.getConditions(), Reconciling.TYPE))
+        .map(
+            found ->
+                Conditions.of(
+                    Reconciling.TYPE,
+                    found.getStatus() == ConditionStatus.TRUE,
+                    found.getReason(),
+                    found.getMessage()))
+        .or(() -> summary.controlPlane().flatMap(ProgressConditions::findDoubt))
+        .or(() -> NetworkCondition.findUnverified(cluster, summary));
+  }
+
+  private static Optional<Condition> findDoubt(ControlPlaneObserved plane) {
+    String title = plane.getMeta().getKind() + " " + plane.getMeta().getName();
+    return ClusterConditions.find(plane.getConditions(), "Paused")
+        .filter(paused -> paused.getStatus() == ConditionStatus.TRUE)
+        .map(paused -> Reconciling.ofPausedPart(title))
+        .or(
+            () ->
+                ClusterConditions.find(plane.getConditions(), "AddOnsUpToDate")
+                    .filter(addOns -> addOns.getStatus() == ConditionStatus.FALSE)
+                    .map(
+                        addOns ->
+                            Conditions.of(
+                                Reconciling.TYPE,
+                                false,
+                                "NotUpToDate",
+                                title + " cannot update an add-on:\n" + addOns.getMessage())));
   }
 
   /** Whether the parts' reports are about the Cluster's present spec. */

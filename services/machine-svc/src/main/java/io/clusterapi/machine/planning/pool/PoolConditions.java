@@ -102,7 +102,7 @@ final class PoolConditions {
     status.conditions =
         Reconciling.set(
             status.conditions,
-            Reconciling.ofOwner(status.conditions),
+            Reconciling.ofPool(status.conditions),
             Optional.empty(),
             scope.snapshot().reportsProgress(),
             status.observedGeneration,

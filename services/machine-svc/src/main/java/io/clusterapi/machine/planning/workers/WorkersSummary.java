@@ -24,6 +24,7 @@ import io.clusterapi.machine.planning.state.Objects;
 import io.clusterapi.model.conditions.Aggregate;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.conditions.Fault;
+import io.clusterapi.model.conditions.Reconciling;
 import io.clusterapi.model.conditions.Source;
 import io.clusterapi.model.conditions.Stalled;
 import io.clusterapi.model.core.MachineDeployment;
@@ -36,6 +37,7 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -242,6 +244,7 @@ public final class WorkersSummary implements ClusterPlanner {
             null,
             now);
     next = Stalled.set(next, MachineFaults.stallAmong(workers), null, now);
+    next = withDoubt(next, owners, now);
     return Conditions.setAll(
         next,
         List.of(
@@ -251,6 +254,17 @@ public final class WorkersSummary implements ClusterPlanner {
             SetConditions.remediating(controlPlane.and(workers), "their owner")),
         null,
         now);
+  }
+
+  /** Tells cluster-svc of a group that does not apply its spec. One worth waiting for is first. */
+  private static List<Condition> withDoubt(
+      List<Condition> before, List<Source> owners, Instant now) {
+    return owners.stream()
+        .filter(owner -> !owner.kind().equals("MachineSet"))
+        .flatMap(owner -> Reconciling.findDoubt(owner).stream())
+        .min(Comparator.comparing(doubt -> !doubt.getStatus().equals(Conditions.TRUE)))
+        .map(doubt -> Conditions.set(before, doubt, null, now))
+        .orElseGet(() -> Conditions.remove(before, Reconciling.TYPE));
   }
 
   /** A pool can fail although all its Machines work. */
