@@ -16,6 +16,11 @@ record Edit(String field, JsonNode delta) {
     return object.deepCopy().set("spec", merge(object.path("spec"), delta));
   }
 
+  /** This edit, together with that of a field that it needs. */
+  Edit plus(Edit other) {
+    return new Edit(field, merge(delta, other.delta));
+  }
+
   private static JsonNode merge(JsonNode base, JsonNode delta) {
     if (base instanceof ObjectNode object && delta.isObject()) {
       ObjectNode merged = object.deepCopy();

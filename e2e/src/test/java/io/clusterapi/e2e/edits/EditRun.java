@@ -23,6 +23,8 @@ final class EditRun {
   enum Outcome {
     /** No generated value is valid in a new object either. */
     INVALID,
+    /** The API forbids the field in a new object too. */
+    UNSUPPORTED,
     REJECTED,
     /** The Cluster is not AsDeclared. */
     REPORTED,
@@ -42,6 +44,7 @@ final class EditRun {
 
   private final Subject subject;
   private final ObjectNode declared;
+  private final ValidEdits validEdits;
   private final LiveCluster live;
   private final BiConsumer<String, Result> results;
 
@@ -55,6 +58,7 @@ final class EditRun {
   EditRun(Stack stack, Subject subject, BiConsumer<String, Result> results) {
     this.subject = subject;
     this.declared = subject.declared();
+    this.validEdits = new ValidEdits(subject);
     this.live = new LiveCluster(stack, subject);
     this.results = results;
   }
@@ -110,22 +114,21 @@ final class EditRun {
   /** Returns whether the cluster is as it was. */
   private boolean editAndRevert(String field, boolean last)
       throws IOException, InterruptedException {
-    Optional<Edit> valid =
-        SchemaEdits.candidates(subject.kind(), declared, field)
-            .filter(edit -> subject.isValid(edit.applyTo(declared)))
-            .findFirst();
-    if (valid.isEmpty()) {
+    Optional<Edit> valid = validEdits.find(field);
+    Optional<Edit> chosen = valid.or(() -> validEdits.findForbidden(field));
+    if (chosen.isEmpty()) {
       results.accept(field, new Result(Outcome.INVALID, ""));
       return true;
     }
-    Edit edit = valid.get();
+    Edit edit = chosen.get();
     ObjectNode before = live.stored();
     List<String> warnings;
     try {
       warnings = live.write(edit.applyTo(before));
     } catch (ApiFailure rejection) {
       boolean named = rejection.code() < 500 && rejection.getMessage().contains("spec");
-      report(edit, named ? Outcome.REJECTED : Outcome.FAILED, rejection.getMessage());
+      Outcome outcome = valid.isPresent() ? Outcome.REJECTED : Outcome.UNSUPPORTED;
+      report(edit, named ? outcome : Outcome.FAILED, rejection.getMessage());
       return true;
     }
     boolean warned = !warnings.isEmpty() && FieldsPage.WARNED.lists(subject.kindName(), field);
@@ -138,8 +141,10 @@ final class EditRun {
     boolean asDeclared = live.settle();
     String reason = live.reason();
     Set<String> edited = asDeclared && !warned ? live.facts() : Set.of();
-    boolean reversible = !FieldsPage.IRREVERSIBLE.lists(subject.kindName(), field);
-    Optional<String> problem = reversible ? revert(before) : Optional.empty();
+    Optional<String> irreversible = FieldsPage.IRREVERSIBLE.find(subject.kindName(), field);
+    boolean reversible = irreversible.isEmpty();
+    Optional<String> problem =
+        reversible ? revert(before) : expectRejection(before, irreversible.get());
     if (problem.isPresent()) {
       report(edit, Outcome.FAILED, problem.get());
     } else if (!asDeclared) {
@@ -152,6 +157,16 @@ final class EditRun {
       accepted.put(edit, edited);
     }
     return reversible && problem.isEmpty();
+  }
+
+  private Optional<String> expectRejection(ObjectNode before, String field) {
+    try {
+      live.write(before);
+      return Optional.of("the manual lists it as irreversible, but the revert is accepted");
+    } catch (ApiFailure rejection) {
+      return Optional.of("the revert's rejection does not name it: " + rejection.getMessage())
+          .filter(any -> !rejection.getMessage().contains(field));
+    }
   }
 
   private Optional<String> revert(ObjectNode before) throws IOException, InterruptedException {

@@ -3,6 +3,7 @@ package io.clusterapi.e2e.edits;
 import io.clusterapi.e2e.stack.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The manual's tables of edits that behave in a special way. */
@@ -11,7 +12,7 @@ enum FieldsPage {
   LOCAL("### Edits that the Cluster does not report"),
   IRREVERSIBLE("### Edits that cannot be reverted");
 
-  private static final Pattern FIELD = Pattern.compile("`(\\w+ spec[\\w.]*)`");
+  private static final Pattern FIELD = Pattern.compile("`(\\w+) (spec[\\w.]*)`");
 
   private final String heading;
 
@@ -20,11 +21,19 @@ enum FieldsPage {
   }
 
   boolean lists(String kind, String field) throws IOException {
+    return find(kind, field).isPresent();
+  }
+
+  /** The listed path: the field itself, or a section that contains it. */
+  Optional<String> find(String kind, String field) throws IOException {
     return Files.readAllLines(Settings.root().resolve("docs/guide/fields.md")).stream()
         .dropWhile(line -> !line.equals(heading))
         .skip(1)
         .takeWhile(line -> !line.startsWith("#"))
         .flatMap(line -> FIELD.matcher(line).results())
-        .anyMatch(listed -> (kind + " " + field + ".").startsWith(listed.group(1) + "."));
+        .filter(listed -> listed.group(1).equals(kind))
+        .map(listed -> listed.group(2))
+        .filter(path -> (field + ".").startsWith(path + "."))
+        .findFirst();
   }
 }

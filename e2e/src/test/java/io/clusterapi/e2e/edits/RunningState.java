@@ -43,7 +43,7 @@ final class RunningState {
               "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}",
               "\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z",
               "\\b[a-z0-9]{6}\\.[a-z0-9]{16}\\b",
-              "\\bip(-\\d+){4}",
+              "\\b(ip|ec2)(-\\d+){4}",
               "\\b\\d+(\\.\\d+){3}(?!\\d|/[0-2])",
               "(\\p{XDigit}{2}:){5}\\p{XDigit}{2}",
               "\\b\\p{XDigit}{7,}\\b",

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Schemas;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -29,7 +30,10 @@ final class SchemaEdits {
           "example.com/v1",
           "00000000-0000-0000-0000-000000000001",
           "https://example.com",
-          "fd00::/64");
+          "fd00::/64",
+          "vmx-19",
+          "h-0123456789abcdef0",
+          String.join(":", Collections.nCopies(20, "AB")));
 
   /** By the end of a path: a text that works, where any other would only be reported as wrong. */
   private static final List<Map.Entry<String, String>> WORKING =
@@ -58,11 +62,15 @@ final class SchemaEdits {
     return leaves(spec(kind), "spec").toList();
   }
 
-  /** Edits that give the field another value, the simplest first. Not all of them are valid. */
-  static Stream<Edit> candidates(Kind kind, ObjectNode object, String field) {
-    return Stream.of(false, true)
-        .flatMap(more -> deltas(spec(kind), object.path("spec"), "spec", field, more).stream())
-        .map(delta -> new Edit(field, delta));
+  /**
+   * Edits that give the field another value, the simplest first. Not all of them are valid.
+   *
+   * @param hints further texts to try
+   */
+  static List<Edit> candidates(Kind kind, ObjectNode object, String field, List<String> hints) {
+    return deltas(spec(kind), object.path("spec"), "spec", field, hints).stream()
+        .map(delta -> new Edit(field, delta))
+        .toList();
   }
 
   private static JsonNode spec(Kind kind) {
@@ -86,23 +94,22 @@ final class SchemaEdits {
 
   /**
    * @param target the edited field; empty for the smallest values of this schema
-   * @param more whether to add one optional field, which a rule may require beside the target
    */
   private static List<JsonNode> deltas(
-      JsonNode schema, JsonNode current, String path, String target, boolean more) {
+      JsonNode schema, JsonNode current, String path, String target, List<String> hints) {
     if (schema.has("items")) {
-      return deltas(schema.get("items"), current.path(0), path, target, more).stream()
+      return deltas(schema.get("items"), current.path(0), path, target, hints).stream()
           .<JsonNode>map(item -> JSON.arrayNode().add(item))
           .toList();
     }
     if (schema.path("additionalProperties").isObject()) {
       JsonNode values = schema.get("additionalProperties");
-      return deltas(values, current.path("sample"), path, target, more).stream()
+      return deltas(values, current.path("sample"), path, target, hints).stream()
           .<JsonNode>map(value -> JSON.objectNode().set("sample", value))
           .toList();
     }
     if (!schema.has("properties")) {
-      return more ? List.of() : values(schema, path).filter(one -> !one.equals(current)).toList();
+      return values(schema, path, hints).filter(one -> !one.equals(current)).toList();
     }
     ObjectNode required = JSON.objectNode();
     schema
@@ -117,32 +124,20 @@ final class SchemaEdits {
     String name = target.substring(path.length() + 1).split("\\.", 2)[0];
     JsonNode inner = schema.get("properties").get(name);
     List<JsonNode> found = new ArrayList<>();
-    for (JsonNode delta : deltas(inner, current.path(name), path + "." + name, target, more)) {
+    for (JsonNode delta : deltas(inner, current.path(name), path + "." + name, target, hints)) {
       found.add(required.deepCopy().set(name, delta));
-    }
-    if (more) {
-      for (JsonNode delta : deltas(inner, current.path(name), path + "." + name, target, false)) {
-        ObjectNode plain = required.deepCopy().set(name, delta);
-        schema
-            .get("properties")
-            .propertyStream()
-            .map(Map.Entry::getKey)
-            .filter(other -> !plain.has(other) && !current.has(other))
-            .forEach(
-                other -> found.add(plain.deepCopy().set(other, smallest(schema, path, other))));
-      }
     }
     return found;
   }
 
   private static JsonNode smallest(JsonNode parent, String path, String name) {
     JsonNode schema = parent.get("properties").get(name);
-    return deltas(schema, MissingNode.getInstance(), path + "." + name, "", false).stream()
+    return deltas(schema, MissingNode.getInstance(), path + "." + name, "", List.of()).stream()
         .findFirst()
         .orElse(JSON.textNode("sample"));
   }
 
-  private static Stream<JsonNode> values(JsonNode schema, String path) {
+  private static Stream<JsonNode> values(JsonNode schema, String path, List<String> hints) {
     if (schema.path("x-kubernetes-int-or-string").asBoolean()) {
       return Stream.of(JSON.numberNode(2), JSON.numberNode(0), JSON.textNode("50%"));
     }
@@ -150,7 +145,7 @@ final class SchemaEdits {
       case "boolean" -> Stream.of(JSON.booleanNode(true), JSON.booleanNode(false));
       case "integer", "number" ->
           Stream.of(3, 30, 120, 600, 7443, schema.path("minimum").asInt(1)).map(JSON::numberNode);
-      default -> texts(schema, path).map(JSON::textNode);
+      default -> Stream.concat(texts(schema, path), hints.stream()).map(JSON::textNode);
     };
   }
 

@@ -7,6 +7,7 @@ import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.admission.AdmissionRefused;
 import io.clusterapi.model.admission.gate.Admission;
+import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.model.schema.FieldValidation;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,11 +64,15 @@ record Subject(String provider, String flavor, String kindName) {
 
   /** Whether a cluster could be created with this object. */
   boolean isValid(ObjectNode object) {
+    return errorsOf(object).isEmpty();
+  }
+
+  List<FieldError> errorsOf(ObjectNode object) {
     try {
       admit(object);
-      return true;
+      return List.of();
     } catch (AdmissionRefused invalid) {
-      return false;
+      return invalid.errors();
     }
   }
 
