@@ -204,7 +204,7 @@ public final class ClusterObjects {
       networking.put("serviceSubnet", "10.96.0.0/12");
     }
     ObjectNode etcd = Json.child(config, "etcd");
-    Json.child(etcd, "local").put("dataDir", "/var/lib/etcd");
+    Json.child(etcd, "local").put("dataDir", etcd.at("/local/dataDir").asText("/var/lib/etcd"));
     return Json.yaml(config);
   }
 
