@@ -68,6 +68,20 @@ public final class Reconciling {
     return Conditions.of(TYPE, false, "Paused", title + " is paused, and applies no edits");
   }
 
+  /** The conditions of an owner of Machines that has been paused. The generation stays behind. */
+  public static List<Condition> whilePaused(List<Condition> conditions, Instant now) {
+    return Conditions.get(conditions, TYPE)
+        .filter(sum -> sum.getReason().equals(AS_DECLARED))
+        .map(
+            sum ->
+                Conditions.set(
+                    conditions,
+                    Conditions.of(TYPE, false, "Paused", ""),
+                    sum.getObservedGeneration(),
+                    now))
+        .orElse(conditions);
+  }
+
   /** The sum, or the doubt in place of the reason AsDeclared. */
   public static Condition unless(Condition sum, Optional<Condition> doubt) {
     return sum.getReason().equals(AS_DECLARED) ? doubt.orElse(sum) : sum;

@@ -11,6 +11,7 @@ import io.clusterapi.machine.planning.state.Objects;
 import io.clusterapi.machine.planning.state.TemplateHold;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.conditions.Fault;
+import io.clusterapi.model.conditions.Reconciling;
 import io.clusterapi.model.conditions.RollingOut;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachineDeploymentStatus;
@@ -26,6 +27,8 @@ final class DeploymentConditions {
 
   static void setPaused(MachineDeployment deployment, Instant now) {
     setCondition(deployment, now, Conditions.of("Paused", true, MachineReason.Paused.name(), ""));
+    MachineDeploymentStatus status = deployment.getStatus();
+    status.conditions = Reconciling.whilePaused(status.conditions, now);
   }
 
   static void updateStatus(

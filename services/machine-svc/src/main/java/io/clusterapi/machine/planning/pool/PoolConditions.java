@@ -34,6 +34,8 @@ final class PoolConditions {
 
   static void setPaused(PoolScope scope) {
     set(scope, Conditions.of("Paused", true, MachineReason.Paused.name(), ""));
+    MachinePoolStatus status = scope.object().getStatus();
+    status.conditions = Reconciling.whilePaused(status.conditions, scope.now());
   }
 
   /**

@@ -252,6 +252,22 @@ class RolloutTest {
     world.cluster.put(md);
     world.settle();
     assertThat(world.sets()).hasSize(1);
+    assertThat(reasonInSummary("WorkerMachinesUpToDate")).containsExactly("NotUpToDate");
+  }
+
+  @Test
+  void aDeploymentWithThePauseAnnotationIsNotAsDeclared() {
+    world.cluster.put(World.deployment(2, "null"));
+    world.settle();
+    MachineDeployment md = world.deployment();
+    md.getMetadata().setAnnotations(Map.of("cluster.x-k8s.io/paused", ""));
+    md.getSpec().replicas = 3;
+    world.cluster.put(md);
+    world.settle();
+
+    assertThat(reasonInSummary("Reconciling")).containsExactly("Paused");
+    assertThat(Conditions.reason(world.deployment().getStatus().conditions, "Reconciling"))
+        .isEqualTo("Paused");
   }
 
   /** Paused because the new version does not work: the old Machines that are left must stay. */
@@ -441,6 +457,13 @@ class RolloutTest {
     assertThat(world.machines()).isEmpty();
     assertThat(world.story).contains("deprovision cp");
     assertThat(summary().getRemainingControlPlane()).isEmpty();
+  }
+
+  private List<String> reasonInSummary(String type) {
+    return summary().getConditions().stream()
+        .filter(condition -> condition.getType().equals(type))
+        .map(condition -> condition.getReason())
+        .toList();
   }
 
   private WorkersObserved summary() {

@@ -33,6 +33,7 @@ class PoolDoubtsTest {
     pool.edit(edited -> edited.getMetadata().setAnnotations(Map.of("cluster.x-k8s.io/paused", "")));
     pool.settle();
     assertThat(doubts()).extracting(Condition::getReason).containsExactly("Paused");
+    assertThat(pool.condition(Reconciling.TYPE).getReason()).isEqualTo("Paused");
 
     pool.edit(edited -> edited.getMetadata().setAnnotations(Map.of()));
     pool.settle();
