@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiFailure;
 import io.clusterapi.e2e.stack.Stack;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -41,6 +42,9 @@ final class EditRun {
   record Result(Outcome outcome, String detail) {}
 
   private static final int SHOWN = 8;
+
+  /** A control plane first gives a Machine of the edited spec ten minutes to join. */
+  private static final Duration REVERT_LIMIT = Duration.ofMinutes(15);
 
   private final Subject subject;
   private final ObjectNode declared;
@@ -175,7 +179,7 @@ final class EditRun {
     } catch (ApiFailure rejection) {
       return Optional.of("the revert is rejected: " + rejection.getMessage());
     }
-    if (!live.settle()) {
+    if (!live.settle(REVERT_LIMIT)) {
       System.out.println(live.cluster().description());
       return Optional.of("the revert does not converge");
     }

@@ -105,7 +105,11 @@ final class LiveCluster {
 
   /** Waits until the Cluster is AsDeclared and stays so; false if it does not get there. */
   boolean settle() throws InterruptedException {
-    Instant deadline = Instant.now().plus(SETTLES_WITHIN);
+    return settle(SETTLES_WITHIN);
+  }
+
+  boolean settle(Duration limit) throws InterruptedException {
+    Instant deadline = Instant.now().plus(limit);
     String previous = "";
     while (Instant.now().isBefore(deadline)) {
       Thread.sleep(QUIET.toMillis());

@@ -9,16 +9,22 @@ import io.clusterapi.controlplane.planning.machines.MachineHealth;
 import io.clusterapi.controlplane.planning.machines.MachineRequests;
 import io.clusterapi.controlplane.planning.machines.RemediationData;
 import io.clusterapi.controlplane.planning.state.ControlPlaneMachine;
+import io.clusterapi.events.ConditionStatus;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.conditions.Fault;
 import io.clusterapi.model.waiting.Cause;
 import io.clusterapi.model.waiting.ReasonCatalog;
 import io.clusterapi.planning.Note;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds and deletes the Machines that never joined, and whose spec has been corrected since. */
 public final class SupersededMachines {
+  /** From the start of its instance. It is the default of a health check's nodeStartupTimeout. */
+  private static final Duration JOIN_LIMIT = Duration.ofMinutes(10);
+
   private SupersededMachines() {}
 
   public static Stream<ControlPlaneMachine> find(ControlPlaneScope scope) {
@@ -29,7 +35,8 @@ public final class SupersededMachines {
   }
 
   /**
-   * Deletes one that has failed. {@link Scaling} creates the next when its instance is gone.
+   * Deletes one that has failed or is overdue. {@link Scaling} creates the next when its instance
+   * is gone.
    *
    * @return whether it deleted one
    */
@@ -40,7 +47,7 @@ public final class SupersededMachines {
       return false;
     }
     Optional<ControlPlaneMachine> failed =
-        find(scope).filter(SupersededMachines::hasFailed).findFirst();
+        find(scope).filter(machine -> hasFailed(machine) || isOverdue(machine, scope)).findFirst();
     if (failed.isEmpty()) {
       return false;
     }
@@ -57,6 +64,25 @@ public final class SupersededMachines {
             ControlPlaneReason.RollingOut, "it could not start, and the spec has changed since"),
         scope);
     return true;
+  }
+
+  /**
+   * A kubelet may register without a providerID, or never, and nothing reports that as a failure.
+   * The missing Node is evidence only while another Machine is seen to serve.
+   */
+  private static boolean isOverdue(ControlPlaneMachine machine, ControlPlaneScope scope) {
+    if (!scope.connected() || scope.machines().stream().noneMatch(scope::serves)) {
+      return false;
+    }
+    Optional<Instant> deadline =
+        machine.observed().stream()
+            .flatMap(seen -> seen.getConditions().stream())
+            .filter(condition -> condition.getType().equals("InfrastructureReady"))
+            .filter(ready -> ready.getStatus() == ConditionStatus.TRUE)
+            .map(ready -> ready.getLastTransitionTime().plus(JOIN_LIMIT))
+            .findFirst();
+    deadline.filter(scope.now()::isBefore).ifPresent(scope::wakeAt);
+    return deadline.filter(at -> !scope.now().isBefore(at)).isPresent();
   }
 
   static boolean hasFailed(ControlPlaneMachine machine) {
