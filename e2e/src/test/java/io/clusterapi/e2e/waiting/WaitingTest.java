@@ -11,7 +11,6 @@ import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.OperationObjects;
 import io.clusterapi.clusterctl.progress.ClusterFollower;
 import io.clusterapi.e2e.stack.Commands;
-import io.clusterapi.e2e.stack.RawApi;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.SimulatedClouds;
@@ -25,6 +24,7 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.Manifests;
 import io.clusterapi.model.waiting.Cause;
+import io.clusterapi.model.waiting.Fix;
 import io.clusterapi.model.waiting.Need;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -65,6 +65,7 @@ class WaitingTest {
   @TempDir static Path folder;
   private static Stack stack;
   private TestCluster cluster;
+  private Advice advice;
 
   @BeforeAll
   static void start() throws IOException {
@@ -85,8 +86,10 @@ class WaitingTest {
   }
 
   @Test
-  void eachHoldOfAnUpgradeIsNamedBeforeAndWhileItHolds() throws Exception {
+  @Follows({Fix.EndFreeze, Fix.ResumePolicy, Fix.IncludeCluster, Fix.Approve, Fix.WaiveFindings, Fix.CorrectGates, Fix.SkipCluster})
+  void eachHoldOfAnUpgradeIsNamedBeforeAndWhileItHolds(FollowedFixes followed) throws Exception {
     cluster = new TestCluster(stack, "held", "demo").apply(1, 1).awaitReady(1, 1);
+    advice = new Advice(stack, cluster, followed);
     declare(
         "MaintenanceWindow",
         "freeze",
@@ -100,10 +103,10 @@ class WaitingTest {
         .allMatch(line -> line.length() <= 100);
     seesHold(Cause.Freeze);
 
-    patch(
-        "MaintenanceWindow",
-        "freeze",
-        "{spec: {exclusions: null, windows: [{days: [Sun], start: '02:00', duration: 1h}]}}");
+    advice.edit(
+        Fix.EndFreeze,
+        "{spec: {exclusions: null, windows: [{days: [Sun], start: '02:00', duration: 1h}]}}",
+        Cause.WindowClosed);
     seesHold(Cause.WindowClosed);
 
     declare(
@@ -113,9 +116,11 @@ class WaitingTest {
     assertThat(run(0, UPGRADE + " --dry-run")).contains("will be held until somebody approves it");
 
     run(0, "rollout pause policy/fleet");
-    follow(seesHold(Cause.PolicyPaused), 0);
+    seesHold(Cause.PolicyPaused);
+    advice.follow(Fix.ResumePolicy, Cause.Approval);
     run(0, "rollout skip demo");
-    follow(seesHold(Cause.Skipped), 0);
+    seesHold(Cause.Skipped);
+    advice.follow(Fix.IncludeCluster, Cause.Approval);
     declare("RolloutPolicy", "other", "{stages: [{name: all, clusterSelector: {}}]}");
     seesHold(Cause.PolicyUnclear);
     stack.api().delete(OperationObjects.API_VERSION, "RolloutPolicy", "held", "other");
@@ -123,10 +128,11 @@ class WaitingTest {
     // With a store, the pre-flight demands a snapshot.
     addStore();
     patch("RolloutPolicy", "fleet", "{spec: {gates: [{type: Ready}]}}");
-    follow(seesHold(Cause.Approval), 0);
+    seesHold(Cause.Approval);
+    advice.follow(Fix.Approve, Cause.PreflightFailed);
     assertThat(run(0, UPGRADE + " --dry-run")).contains("has a gate that cannot pass");
-    awaitAnswer(Cause.PreflightFailed, NEXT_LOOK);
-    follow(seesHold(Cause.PreflightFailed), 1);
+    seesHold(Cause.PreflightFailed);
+    advice.follow(Fix.WaiveFindings, Cause.Approval);
     // The workers are a change of their own, which would need another approval.
     patch("RolloutPolicy", "fleet", "{spec: {stages: [{name: all, clusterSelector: {}}]}}");
     run(0, UPGRADE + " --timeout=60");
@@ -135,25 +141,26 @@ class WaitingTest {
     assertThat(joined(status()))
         .contains(
             "Warning: spec.gates names the condition Ready", "a health gate: Ready is missing");
-    patch("RolloutPolicy", "fleet", "{spec: {gates: [{type: Remediating}]}}");
+    advice.edit(Fix.CorrectGates, "{spec: {gates: [{type: Remediating}]}}", Cause.GateClosed);
     sees(Cause.GateClosed, SOON, true);
-    patch("RolloutPolicy", "fleet", "{spec: {gates: null}}");
-    awaitAnswer(Cause.None, SOON);
+    advice.follow(Fix.SkipCluster, Cause.None);
   }
 
   @Test
-  void eachFaultIsNamedWithTheCommandThatEndsIt() throws Exception {
+  @Follows({Fix.ResumeBySpec, Fix.ResumeByAnnotation, Fix.ContinueRotation})
+  void eachFaultIsNamedWithTheCommandThatEndsIt(FollowedFixes followed) throws Exception {
     cluster = new TestCluster(stack, "broken", "demo").apply(1, 1).awaitReady(1, 1);
+    advice = new Advice(stack, cluster, followed);
     awaitAnswer(Cause.None, SOON);
     patch("Cluster", "demo", "{spec: {paused: true}}");
-    follow(sees(Cause.Paused, SOON, false), 0);
-    awaitAnswer(Cause.None, SOON);
+    sees(Cause.Paused, SOON, false);
+    advice.follow(Fix.ResumeBySpec, Cause.None);
     patch(
         "MachineDeployment",
         "demo-md-0",
         "{metadata: {annotations: {cluster.x-k8s.io/paused: ''}}}");
-    follow(sees(Cause.ObjectPaused, SOON, false), 0);
-    awaitAnswer(Cause.None, SOON);
+    sees(Cause.ObjectPaused, SOON, false);
+    advice.follow(Fix.ResumeByAnnotation, Cause.None);
 
     try (SimulatedClouds clouds = new SimulatedClouds(stack)) {
       clouds.rule("", "quota").put("resource", "instance").put("limit", 0);
@@ -197,7 +204,7 @@ class WaitingTest {
     assertThat(run(0, "rotate cluster demo --to trust").strip())
         .doesNotContain("Problem:")
         .endsWith(sees(Cause.RotationAtRest, NEXT_LOOK, false).at("/next/0/command").asText());
-    follow(ask(), 0);
+    advice.follow(Fix.ContinueRotation, Cause.RotationAtRest);
     assertThat(awaitAnswer(Cause.RotationAtRest, NEXT_LOOK).at("/next/0/command").asText())
         .endsWith("retire");
 
@@ -211,7 +218,7 @@ class WaitingTest {
         .allMatch(part -> part.contains("A hook is blocking the deletion of Machine"));
     followLastResort();
     cluster.awaitGone();
-    assertThat(ask()).isEmpty();
+    assertThat(advice.ask()).isEmpty();
     await()
         .atMost(NEXT_LOOK)
         .pollInterval(SOON)
@@ -223,18 +230,20 @@ class WaitingTest {
   }
 
   @Test
-  void aMistakeThatWouldWaitForeverIsAProblem() throws Exception {
+  @Follows(Fix.CancelDeletion)
+  void aMistakeThatWouldWaitForeverIsAProblem(FollowedFixes followed) throws Exception {
     cluster = new TestCluster(stack, "mistaken", "demo").apply(1, 1).awaitReady(1, 1);
+    advice = new Advice(stack, cluster, followed);
     awaitAnswer(Cause.None, SOON);
     List<String> instances = listInstances();
     stack
         .api()
         .delete(TestCluster.CONTROL_PLANE, "KubeadmControlPlane", "mistaken", "demo-control-plane");
-    follow(sees(Cause.DeletionPending, SOON, false), 0);
-    awaitAnswer(Cause.None, SOON);
+    sees(Cause.DeletionPending, SOON, false);
+    advice.follow(Fix.CancelDeletion, Cause.None);
     stack.api().delete(TestCluster.AWS, "AWSCluster", "mistaken", "demo");
-    follow(sees(Cause.DeletionPending, SOON, false), 0);
-    awaitAnswer(Cause.None, NEXT_LOOK);
+    sees(Cause.DeletionPending, SOON, false);
+    advice.follow(Fix.CancelDeletion, Cause.None);
     assertThat(listInstances()).isEqualTo(instances);
 
     patch(
@@ -257,7 +266,7 @@ class WaitingTest {
     }
     sees(Cause.NodeLost, NEXT_LOOK, false);
     Thread.sleep(PATIENCE.toMillis());
-    assertThat(ask().findValuesAsText("effect")).containsOnly("Look");
+    assertThat(advice.ask().findValuesAsText("effect")).containsOnly("Look");
     stack.api().delete(TestCluster.CORE, "Machine", "mistaken", only.at("/metadata/name").asText());
     sees(Cause.SuccessorBlocked, SOON, false);
     cluster.delete();
@@ -280,7 +289,7 @@ class WaitingTest {
       ObjectNode request = yaml("{cluster: demo, at: '2026-01-01T12:00:00Z'}");
       request.putArray("objects").addAll(objects.values());
 
-      JsonNode answer = post("team", request.toString()).json();
+      JsonNode answer = Advice.post(stack, "team", request.toString()).json();
 
       assertThat(answer.path("cause")).as(answer.toString()).isEqualTo(example.path("cause"));
       assertThat(String.join("\n", answer.findValuesAsText("command")))
@@ -288,8 +297,8 @@ class WaitingTest {
       told.add(Cause.valueOf(answer.path("cause").asText()));
     }
     assertThat(told).containsOnly(Cause.values());
-    assertThat(post("team", "{\"cluster\": \"demo\", \"objects\": [1]}").code()).isEqualTo(400);
-    assertThat(post("team", "{\"cluster\": \"a/b\"}").code()).isEqualTo(400);
+    assertThat(Advice.post(stack, "team", "{\"cluster\": \"demo\", \"objects\": [1]}").code()).isEqualTo(400);
+    assertThat(Advice.post(stack, "team", "{\"cluster\": \"a/b\"}").code()).isEqualTo(400);
   }
 
   private JsonNode seesHold(Cause cause) throws Exception {
@@ -352,12 +361,12 @@ class WaitingTest {
         .pollInterval(within.dividedBy(40))
         .untilAsserted(
             () -> {
-              JsonNode answer = ask();
+              JsonNode answer = advice.ask();
               assertThat(answer.path("cause").asText())
                   .as(answer.toString())
                   .isEqualTo(cause.name());
             });
-    return ask();
+    return advice.ask();
   }
 
   private List<String> listInstances() {
@@ -366,53 +375,17 @@ class WaitingTest {
 
   /** A step that destroys is offered only after the gentler one has had its time. */
   private void followLastResort() throws Exception {
-    assertThat(ask().findValuesAsText("effect")).containsExactly("Look");
+    assertThat(advice.ask().findValuesAsText("effect")).containsExactly("Look");
     Thread.sleep(PATIENCE.toMillis());
     awaitDestroyingStep();
-    follow(ask(), 1);
+    advice.run(advice.ask().at("/next/1/command").asText());
   }
 
   private void awaitDestroyingStep() {
     await()
         .atMost(NEXT_LOOK.multipliedBy(2))
         .pollInterval(SOON)
-        .untilAsserted(() -> assertThat(ask().findValuesAsText("effect")).contains("Destroy"));
-  }
-
-  /** Runs a command of the answer. No kubectl can call a simulation, so this acts as it would. */
-  private void follow(JsonNode answer, int step) {
-    String command = answer.at("/next/" + step + "/command").asText();
-    if (command.startsWith("clusterctl ")) {
-      clusterctl(0, command);
-      return;
-    }
-    String[] words = command.replace(" --overwrite", "").split(" ");
-    String last = words[words.length - 1];
-    assertThat(words[5]).isEqualTo(cluster.namespace());
-    Kind kind = Kinds.findByArgument(words[2]).orElseThrow();
-    switch (words[1]) {
-      case "delete" -> stack.api().delete(kind.apiVersion(), kind.kind(), words[5], words[3]);
-      case "patch" -> patch(words[2], words[3], last.replace("'", ""));
-      case "annotate" ->
-          patch(
-              words[2],
-              words[3],
-              "{metadata: {annotations: {%s}}}"
-                  .formatted(last.replaceFirst("-$", "=null").replaceFirst("=", ": ")));
-      default -> throw new AssertionError("cannot follow " + command);
-    }
-  }
-
-  private JsonNode ask() throws IOException, InterruptedException {
-    RawApi.Answer answer = post(cluster.namespace(), "{\"cluster\": \"demo\"}");
-    assertThat(answer.code()).as(answer.text()).isEqualTo(200);
-    return answer.json();
-  }
-
-  private static RawApi.Answer post(String namespace, String body)
-      throws IOException, InterruptedException {
-    String path = "/apis/clusterctl.cluster.x-k8s.io/v1alpha3/namespaces/" + namespace + "/waits";
-    return stack.http().send("POST", path, "application/json", body);
+        .untilAsserted(() -> assertThat(advice.ask().findValuesAsText("effect")).contains("Destroy"));
   }
 
   private String status() {

@@ -12,6 +12,11 @@ import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
+import io.clusterapi.e2e.waiting.Advice;
+import io.clusterapi.e2e.waiting.FollowedFixes;
+import io.clusterapi.e2e.waiting.Follows;
+import io.clusterapi.model.waiting.Cause;
+import io.clusterapi.model.waiting.Fix;
 import io.clusterapi.events.ManifestResult;
 import io.clusterapi.local.Component;
 import io.clusterapi.loop.persistence.ResourceStore;
@@ -90,7 +95,8 @@ class LargeRecordsTest {
   }
 
   @Test
-  void aStoredObjectThatIsTooLargeSaysSoAndCanBeShrunkAndDeleted() throws Exception {
+  @Follows(Fix.ShortenField)
+  void aStoredObjectThatIsTooLargeSaysSoAndCanBeShrunkAndDeleted(FollowedFixes followed) throws Exception {
     TestCluster cluster = new TestCluster(stack, "stored", "stored").apply(1, 1).awaitReady(1, 1);
     String path = CLUSTERS.formatted("stored") + "/stored";
 
@@ -99,7 +105,7 @@ class LargeRecordsTest {
         .contains("RecordTooLarge", "metadata.ownerReferences");
     assertThat(send("PATCH", path, MERGE, owners(9_001)).code()).isEqualTo(422);
     assertThat(send("PATCH", path, MERGE, owners(8_999)).code()).isEqualTo(200);
-    assertThat(send("PATCH", path, MERGE, owners(0)).code()).isEqualTo(200);
+    new Advice(stack, cluster, followed).edit(Fix.ShortenField, owners(0).toString(), Cause.None);
     cluster.await("no condition", () -> !isUnpublished(cluster));
 
     storeWithOwners(cluster);

@@ -176,13 +176,30 @@ final class Facts {
     }
   }
 
+  /** A Cluster with a ClusterClass may also have workers that its topology does not manage. */
+  boolean isOfTopology(JsonNode object) {
+    JsonNode labels = object.at("/metadata/labels");
+    return cluster.path("spec").has("topology")
+        && (kind(object).equals("Cluster")
+            || labels.has(Groups.CONTROL_PLANE_LABEL)
+            || labels.has("topology.cluster.x-k8s.io/owned"));
+  }
+
   /** The command that edits the declaration from which an object comes. */
   String editSourceOf(JsonNode object) {
-    if (cluster.path("spec").has("topology")) {
+    if (isOfTopology(object)) {
       return kubectl("edit", cluster);
     }
     JsonNode labels = object.at("/metadata/labels");
     String namespace = namespace(cluster);
+    Optional<ObjectNode> pool =
+        Optional.of(labels.path(Groups.POOL_NAME_LABEL).asText())
+            .filter(name -> !name.isEmpty() && kind(object).equals("Machine"))
+            .flatMap(name -> find(Groups.CLUSTER, "MachinePool", namespace, name))
+            .flatMap(found -> follow(found.at("/spec/template/spec/infrastructureRef")));
+    if (pool.isPresent()) {
+      return kubectl("edit", pool.get());
+    }
     if (labels.has(Groups.DEPLOYMENT_NAME_LABEL)) {
       return kubectl(
           "edit",

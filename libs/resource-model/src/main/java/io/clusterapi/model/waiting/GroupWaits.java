@@ -1,5 +1,6 @@
 package io.clusterapi.model.waiting;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.conditions.Conditions;
@@ -13,6 +14,7 @@ import org.semver4j.Semver;
 /** The waits of the control plane, the MachineDeployments and the MachinePools. */
 record GroupWaits(Facts facts) {
   private static final String ROLLING_OUT = "RollingOut";
+  private static final String SKIP_PREFLIGHT = "machineset.cluster.x-k8s.io/skip-preflight-checks";
 
   Optional<Wait> findLoss() {
     return facts
@@ -81,9 +83,8 @@ record GroupWaits(Facts facts) {
             .about(object)
             .since(Facts.deleted(object));
     return canBeCanceled(object)
-        ? wait.detail("The deletion proceeds as soon as no Machine needs this object")
-            .fix(
-                "To cancel the deletion",
+        ? wait.detail("The deletion proceeds as soon as no Machine needs this object, unless the Cluster is" + " protected")
+            .fix(Fix.CancelDeletion,
                 Facts.kubectl("annotate", object) + " " + UsageMarks.USED_BY + "-")
         : wait.detail("The deletion can no longer be canceled")
             .look("To see what remains", Facts.kubectl("describe", object));
@@ -132,8 +133,7 @@ record GroupWaits(Facts facts) {
                         "The Machine that renews the control plane's certificates cannot start")
                     .about(plane)
                     .because(Reported.of(plane, ROLLING_OUT))
-                    .fix(
-                        "Correct the machine template, and keep the Kubernetes version",
+                    .fix(Fix.CorrectRenewal,
                         facts.editSourceOf(plane)));
   }
 
@@ -181,7 +181,7 @@ record GroupWaits(Facts facts) {
                         "The control plane cannot be downgraded to an older version")
                     .detail(
                         line.substring(0, line.indexOf(Phrases.NO_WAY_BACK)) + Phrases.NO_WAY_BACK)
-                    .fix("Set the newer version again", facts.editSourceOf(plane))
+                    .fix(Fix.RestoreVersion, facts.editSourceOf(plane))
                     .look(
                         "To roll back to the snapshot taken before the upgrade, review this plan",
                         facts.clusterctl("upgrade undo") + " --dry-run"))
@@ -276,11 +276,46 @@ record GroupWaits(Facts facts) {
                                     + " declares a newer version than the control plane")
                             .about(group)
                             .because(Reported.of(group, ROLLING_OUT))
-                            .fix(
-                                "Upgrade the control plane, or lower this version",
+                            .fix(Fix.LowerVersion,
                                 facts.editSourceOf(group))));
   }
 
+  /** kubeadm joins only a control plane of its own minor version, so no new Machine is created. */
+  Optional<Wait> findBehindControlPlane() {
+    String running =
+        facts
+            .controlPlane()
+            .filter(plane -> plane.at("/status/version").equals(plane.at("/spec/version")))
+            .map(plane -> plane.at("/spec/version").asText())
+            .orElse("");
+    return first(
+        group ->
+            Optional.of(Reported.of(group, ROLLING_OUT))
+                .filter(rolling -> rolling.isTrue() && cannotJoin(group, Semver.coerce(running)))
+                .map(
+                    rolling ->
+                        Wait.of(
+                                Cause.ScalingBlocked,
+                                Facts.title(group)
+                                    + " declares a version that cannot join the control plane")
+                            .about(group)
+                            .because(rolling)
+                            .fix(Fix.RaiseVersion, facts.editSourceOf(group), running)));
+  }
+
+  /** A topology raises the version by itself. */
+  private boolean cannotJoin(ObjectNode group, Semver plane) {
+    JsonNode machine = group.at("/spec/template/spec");
+    Semver own = Semver.coerce(machine.path("version").asText());
+    return plane != null
+        && own != null
+        && own.getMinor() < plane.getMinor()
+        && machine.at("/bootstrap/configRef/kind").asText().equals("KubeadmConfigTemplate")
+        && !group.at("/metadata/annotations").has(SKIP_PREFLIGHT)
+        && !facts.isOfTopology(group);
+  }
+
+  /** Any reason other than the condition's own name may be a hold, such as one of an extension. */
   Optional<Wait> findActivity() {
     return first(
         group ->
@@ -297,7 +332,7 @@ record GroupWaits(Facts facts) {
                             .because(activity)
                             .expecting(
                                 isControlPlane(group) ? Promise.CONTROL_PLANE : Promise.WORKERS)
-                            .unattended(true, Facts.kubectl("describe", group))));
+                            .unattended(activity.reason().equals(activity.type()), Facts.kubectl("describe", group))));
   }
 
   private boolean isControlPlane(ObjectNode group) {

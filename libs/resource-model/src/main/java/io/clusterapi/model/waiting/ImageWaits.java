@@ -29,8 +29,7 @@ final class ImageWaits {
                     .formatted(image.map(name -> name + " ").orElse(""), who))
             .about(machine)
             .fix(
-                "Reference a machine template with an image for " + declared,
-                facts.editSourceOf(machine));
+                Fix.ChooseImage, facts.editSourceOf(machine), declared);
     Reported fault = Reported.of(machine, Fault.TYPE);
     if (fault.cause() == Cause.ImageMismatch) {
       return Optional.of(wait.because(fault));

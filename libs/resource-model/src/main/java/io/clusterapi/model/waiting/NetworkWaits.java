@@ -112,8 +112,7 @@ final class NetworkWaits {
           advised.look("A Helm chart installs the CNI plugin. To see its state", listReleases());
     } else if (!worksSomewhere) {
       advised =
-          advised.fix(
-              "If the cluster has no CNI plugin, install one, such as Calico or Cilium",
+          advised.fix(Fix.InstallCniPlugin,
               kubectl + " apply -f network-plugin.yaml");
     }
     return advised.look(

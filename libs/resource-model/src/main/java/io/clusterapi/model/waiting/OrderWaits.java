@@ -59,8 +59,7 @@ record OrderWaits(Facts facts) {
       return Wait.of(Cause.RotationAtRest, "The credential rotation is paused after phase " + phase)
           .detail("The cluster still trusts its old credentials")
           .since(state.since())
-          .fix(
-              "Fetch the cluster's kubeconfigs again, then continue",
+          .fix(Fix.ContinueRotation,
               rotate + (phase.equals(CredentialRotationSpec.TRUST) ? "switch" : "retire"));
     }
     return Wait.of(Cause.Rotating, "The credential rotation is in phase " + phase)
@@ -80,11 +79,11 @@ record OrderWaits(Facts facts) {
         Wait.of(Cause.OrderHeld, Facts.title(order) + " was imported from a file, and is held")
             .about(order)
             .since(Facts.created(order))
-            .fix("To discard it", Facts.kubectl("delete", order));
+            .fix(Fix.DiscardOrder, Facts.kubectl("delete", order));
     String release = Facts.kubectl("annotate", order) + " " + Orders.HELD + "-";
     return Facts.kind(order).equals(RESTORE)
         ? new LastResorts(facts).offerRestore(wait, "To let it run", release)
-        : wait.fix("To let it run", release);
+        : wait.fix(Fix.ReleaseOrder, release);
   }
 
   /** Orders outlive their Cluster, and do not concern another Cluster of the same name. */

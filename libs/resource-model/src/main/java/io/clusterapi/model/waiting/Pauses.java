@@ -31,10 +31,13 @@ final class Pauses {
   }
 
   private static Optional<Wait> find(JsonNode object, Wait wait) {
+    Fix fix;
     String resume;
     if (object.at("/spec/paused").asBoolean()) {
+      fix = Fix.ResumeBySpec;
       resume = Facts.kubectl("patch", object) + " --type=merge -p '{\"spec\":{\"paused\":false}}'";
     } else if (object.at("/metadata/annotations").has(Facts.PAUSED)) {
+      fix = Fix.ResumeByAnnotation;
       resume = Facts.kubectl("annotate", object) + " " + Facts.PAUSED + "-";
     } else {
       return Optional.empty();
@@ -43,6 +46,6 @@ final class Pauses {
     return Optional.of(
         wait.about(object)
             .since(paused.isTrue() ? paused.since() : "")
-            .fix("To resume it", resume));
+            .fix(fix, resume));
   }
 }

@@ -113,7 +113,7 @@ final class RolloutWaits {
             condition.status().isEmpty()
                 ? "The Cluster does not have this condition"
                 : condition.withReason())
-        .fix("Fix the cause. To continue without this Cluster", facts.clusterctl("rollout skip"));
+        .fix(Fix.SkipCluster, facts.clusterctl("rollout skip"));
   }
 
   private Optional<Wait> findUnknownGate() {
@@ -128,7 +128,7 @@ final class RolloutWaits {
                                     policyTitle() + " has a gate that cannot pass")
                                 .about(policy)
                                 .because(warning)
-                                .fix("Correct spec.gates", Facts.kubectl("edit", policy))));
+                                .fix(Fix.CorrectGates, Facts.kubectl("edit", policy))));
   }
 
   private Wait explain(RolloutWait waiting, String held) {
@@ -142,7 +142,7 @@ final class RolloutWaits {
               .about(facts.cluster())
               .detail(says)
               .look("Fix the reported findings. To list them", preflight())
-              .fix("To accept all findings", waiver());
+              .fix(Fix.WaiveFindings, waiver());
       case PreflightRunning ->
           Wait.of(Cause.PreflightRunning, held + " until its pre-flight checks have run")
               .about(facts.cluster())
@@ -210,10 +210,11 @@ final class RolloutWaits {
         .flatMap(plane -> Reported.unmet(plane, CertificateRenewal.CONDITION));
   }
 
-  private String adviseOnWindow(String change) {
+  /** Begins a sentence that ends with a change of the window. */
+  private String adviseOnWaiting() {
     return findExpiryWarning()
-        .map(any -> "If certificates expire before then, do not wait, but " + change)
-        .orElse("Wait until then, or " + change);
+        .map(any -> "If certificates expire before then, do not wait, but")
+        .orElse("Wait until then, or");
   }
 
   private String withExpiry(String detail) {
@@ -239,10 +240,9 @@ final class RolloutWaits {
                     "%s %s holds the replacements until %s"
                         .formatted(WINDOW, names, calendar.nextOpening(now))))
             .fix(
-                adviseOnWindow(
-                    "%s for all Clusters that it selects"
-                        .formatted(freeze.isPresent() ? "end the freeze" : "add a window")),
-                Facts.kubectl("edit", WINDOW, name, metadata.getNamespace())));
+                freeze.isPresent() ? Fix.EndFreeze : Fix.AddWindow,
+                Facts.kubectl("edit", WINDOW, name, metadata.getNamespace()),
+                adviseOnWaiting()));
   }
 
   /** The windows are unreadable, or the moment is past. */
@@ -250,7 +250,7 @@ final class RolloutWaits {
     return Wait.of(Cause.WindowClosed, held + " until its maintenance window opens")
         .detail(withExpiry(says))
         .look(
-            adviseOnWindow("change the window. To list the windows"),
+            adviseOnWaiting() + " change the window. To list the windows",
             "kubectl get maintenancewindows -n " + Facts.word(metadata.getNamespace()));
   }
 
@@ -264,7 +264,7 @@ final class RolloutWaits {
       return Optional.of(
           Wait.of(Cause.Skipped, held + ", because " + policyTitle() + " skips this Cluster")
               .about(policy)
-              .fix("To include the Cluster again", facts.clusterctl("rollout skip") + " --undo"));
+              .fix(Fix.IncludeCluster, facts.clusterctl("rollout skip") + " --undo"));
     }
     if (RolloutControls.isPaused(typed(policy))) {
       return Optional.of(paused(held));
@@ -281,21 +281,20 @@ final class RolloutWaits {
             .about(policy);
     JsonNode problem = policy.at("/status/problems/0");
     if (problem.isMissingNode()) {
-      return wait.fix(
-          "Correct the policy, or the labels of its Clusters", Facts.kubectl("edit", policy));
+      return wait.fix(Fix.CorrectPolicy, Facts.kubectl("edit", policy));
     }
     String culprit =
         Facts.word(problem.path("name").asText())
             + " -n "
             + Facts.word(problem.path("namespace").asText());
     return wait.look("See what is blocking that Cluster", "clusterctl describe cluster " + culprit)
-        .fix("To continue without it", "clusterctl rollout skip " + culprit);
+        .fix(Fix.SkipFailedCluster, "clusterctl rollout skip " + culprit);
   }
 
   private Wait paused(String held) {
     return Wait.of(Cause.PolicyPaused, held + ", because " + policyTitle() + " is paused")
         .about(reference(POLICY, policyName()))
-        .fix("To resume the rollout", onPolicy("clusterctl rollout resume", "policy/"));
+        .fix(Fix.ResumePolicy, onPolicy("clusterctl rollout resume", "policy/"));
   }
 
   private Optional<Wait> findApproval(String held) {
@@ -305,15 +304,14 @@ final class RolloutWaits {
         .map(
             any ->
                 approval(held)
-                    .fix(
-                        "To approve all changes that wait in this stage",
+                    .fix(Fix.Approve,
                         approve(
                             " --change " + Facts.word(stage.path("changeToApprove").asText()))));
   }
 
   private Optional<Wait> forecastStage(String held) {
     if (stage("/spec/stages").path("approval").asText().equals(Rollouts.MANUAL)) {
-      return Optional.of(approval(held).fix("Approve the change once it is pending", approve("")));
+      return Optional.of(approval(held).fix(Fix.ApproveLater, approve("")));
     }
     return policyKey.isEmpty()
         ? Optional.empty()
@@ -345,7 +343,7 @@ final class RolloutWaits {
     return Wait.of(Cause.Turn, held + " until its turn")
         .about(reference(POLICY, policyName()))
         .detail(ahead.isEmpty() ? says : says + ". The rollout is at " + ahead)
-        .fix("To release it ahead of the earlier stages", facts.clusterctl("rollout release"));
+        .fix(Fix.ReleaseEarly, facts.clusterctl("rollout release"));
   }
 
   private Wait unclear(String held) {

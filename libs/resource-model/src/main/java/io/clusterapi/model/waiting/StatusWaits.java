@@ -67,8 +67,7 @@ record StatusWaits(Facts facts) {
                                     Facts.title(object) + " cannot be sent to the other services")
                                 .about(object)
                                 .because(published)
-                                .fix(
-                                    "Shorten the field named in the message",
+                                .fix(Fix.ShortenField,
                                     Facts.kubectl("edit", object))))
         .findFirst();
   }
@@ -84,8 +83,7 @@ record StatusWaits(Facts facts) {
                 Wait.of(Cause.DeclaredValueDiffers, "An edit of the cluster cannot take effect")
                     .about(cluster)
                     .because(difference)
-                    .fix(
-                        "Set the field named in the message back to its running value",
+                    .fix(Fix.RevertField,
                         Facts.kubectl("edit", cluster)));
   }
 

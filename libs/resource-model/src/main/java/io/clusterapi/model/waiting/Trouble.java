@@ -1,6 +1,7 @@
 package io.clusterapi.model.waiting;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.model.Groups;
 import io.clusterapi.model.conditions.Conditions;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -119,15 +120,12 @@ record Trouble(Cause cause, JsonNode object, Reported condition) {
                       look);
           case NoCapacity ->
               Wait.of(cause, "There is no capacity for " + who)
-                  .fix(
-                      "Wait for capacity, or choose another machine type, failure domain or pool",
+                  .fix(Fix.ChooseOtherCapacity,
                       facts.editSourceOf(subject));
           case RequestRefused ->
               Wait.of(cause, "The provider cannot create " + who + " as specified")
                   .fix(
-                      machine
-                          ? "Copy the machine template, correct the copy, and reference the copy"
-                          : "Correct the field named in the message",
+                      chooseCorrection(subject, facts),
                       facts.editSourceOf(subject));
           case BootstrapFailed ->
               adviseOnBootstrap(
@@ -151,10 +149,10 @@ record Trouble(Cause cause, JsonNode object, Reported condition) {
                       .look("To see which one", look);
           case KindNotServed ->
               Wait.of(cause, "No provider serves a kind that " + who + " references")
-                  .fix("Run that provider, or reference another kind", facts.editSourceOf(subject));
+                  .fix(Fix.ReferenceServedKind, facts.editSourceOf(subject));
           case ObjectMissing ->
               Wait.of(cause, who + " needs an object that does not exist")
-                  .fix("Create that object, or reference another", facts.editSourceOf(subject));
+                  .fix(Fix.ReferenceExistingObject, facts.editSourceOf(subject));
           case PlanningFails ->
               Wait.of(cause, "A controller fails to reconcile " + who)
                   .look("Read the log of the service that owns this object", look);
@@ -166,6 +164,16 @@ record Trouble(Cause cause, JsonNode object, Reported condition) {
                   .look("Fix the cause shown in the object's status", look);
         };
     return wait.about(subject).detail(condition.withReason()).since(condition.since());
+  }
+
+  private static Fix chooseCorrection(JsonNode subject, Facts facts) {
+    if (facts.isOfTopology(subject)) {
+      return Fix.CorrectVariable;
+    }
+    return Facts.kind(subject).equals("Machine")
+            && !subject.at("/metadata/labels").has(Groups.POOL_NAME_LABEL)
+        ? Fix.CorrectTemplate
+        : Fix.CorrectField;
   }
 
   /** kubeadm blames the kubelet when an API server cannot start. */

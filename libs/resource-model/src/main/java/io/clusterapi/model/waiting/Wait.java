@@ -46,9 +46,14 @@ public record Wait(
 
   /**
    * @param command can be pasted into a shell
+   * @param fix null unless the effect is {@link Effect#Fix}
    */
-  public record Step(String text, String command, Effect effect) {
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Step(String text, String command, Effect effect, Fix fix) {
     public Step {
+      if ((effect == Effect.Fix) != (fix != null)) {
+        throw new IllegalArgumentException("Exactly the steps that fix must name their Fix");
+      }
       text = clean(text);
       command = clean(command);
     }
@@ -118,17 +123,21 @@ public record Wait(
     return step(Effect.Look, advice, command);
   }
 
-  Wait fix(String advice, String command) {
-    return step(Effect.Fix, advice, command);
+  /**
+   * @param values complete the advice
+   */
+  Wait fix(Fix fix, String command, Object... values) {
+    return withSteps(
+        next.stream(), Stream.of(new Step(fix.advice(values), command, Effect.Fix, fix)));
   }
 
   /** Only {@link LastResorts} adds a step that destroys. */
   Wait step(Effect effect, String advice, String command) {
-    return withSteps(next.stream(), Stream.of(new Step(advice, command, effect)));
+    return withSteps(next.stream(), Stream.of(new Step(advice, command, effect, null)));
   }
 
   Wait lookFirst(String advice, String command) {
-    return withSteps(Stream.of(new Step(advice, command, Effect.Look)), next.stream());
+    return withSteps(Stream.of(new Step(advice, command, Effect.Look, null)), next.stream());
   }
 
   private Wait withSteps(Stream<Step> first, Stream<Step> last) {

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -28,6 +29,10 @@ public final class Waits {
 
   private static final Set<String> TOPOLOGY_STEPS =
       Set.of("ClusterCreating", "ClusterUpgrading", "RolloutHeld", "Paused");
+
+  /** Another machine template may end these failures. */
+  private static final Set<Cause> REJECTIONS =
+      Set.of(Cause.ProviderFault, Cause.RequestRefused, Cause.NoCapacity);
 
   private final Facts facts;
   private final ObjectNode cluster;
@@ -171,7 +176,7 @@ public final class Waits {
         () -> findCloudTrouble().filter(Trouble::lasts).map(trouble -> trouble.toWait(facts)),
         this::findCloudWork,
         groups::findUnfit,
-        () -> machines.find((one, need) -> need == Need.Repair && MachineWaits.isControlPlane(one)),
+        this::findControlPlaneFailure,
         () -> findSilence().map(silence -> status.findIneffectiveEdit().orElse(silence)),
         () -> machines.find((machine, need) -> need == Need.Repair),
         groups::findFailedRenewal,
@@ -181,6 +186,23 @@ public final class Waits {
         () -> orders.findRotation().filter(wait -> wait.need() == Need.Repair),
         groups::findDeletedPool,
         status::findIneffectiveEdit);
+  }
+
+  /** Only the renewal's answer tells that a correction of the rejected Machine passes a hold. */
+  private Optional<Wait> findControlPlaneFailure() {
+    BiPredicate<ObjectNode, Need> failed =
+        (machine, need) -> need == Need.Repair && MachineWaits.isControlPlane(machine);
+    boolean memberFailed =
+        machines.find(failed.and((one, need) -> one.path("status").has("nodeRef"))).isPresent();
+    return machines
+        .find(failed)
+        .map(
+            failure ->
+                groups
+                    .findFailedRenewal()
+                    .filter(any -> !memberFailed && REJECTIONS.contains(failure.cause()))
+                    .map(renewal -> renewal.detail(failure.detail() + ". " + renewal.detail()))
+                    .orElse(failure));
   }
 
   /** A Machine that stays for its successor is an echo of that successor. */
@@ -198,6 +220,7 @@ public final class Waits {
     return first(
         groups::findBlocked,
         groups::findAheadOfControlPlane,
+        groups::findBehindControlPlane,
         groups::findFailingAddOns,
         () -> findCloudTrouble().map(trouble -> trouble.toWait(facts)),
         groups::findActivity,
@@ -226,8 +249,7 @@ public final class Waits {
           case TopologyFailed ->
               Optional.of(
                   Wait.of(Cause.TopologyFailed, "ClusterClass " + name + " cannot be applied")
-                      .fix(
-                          "Correct the variable, the patch or the extension named in the message",
+                      .fix(Fix.CorrectTopology,
                           Facts.kubectl("edit", cluster)));
           default -> Optional.empty();
         };
@@ -241,8 +263,7 @@ public final class Waits {
           Wait.of(Cause.UpgradeDeferred, "The upgrade of some workers is deferred")
               .about(cluster)
               .because(topology)
-              .fix(
-                  "Remove the annotation defer-upgrade or hold-upgrade-sequence from the workers",
+              .fix(Fix.EndDeferral,
                   Facts.kubectl("edit", cluster)));
     }
     return Optional.of(topology)
