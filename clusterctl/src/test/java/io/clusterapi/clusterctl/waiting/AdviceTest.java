@@ -188,6 +188,35 @@ class AdviceTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"RollingOut, true", "NewReason, false"})
+  void onlyAnOrdinaryRolloutNeedsNoAction(String reason, boolean reassures) {
+    cluster.report("MachineDeployment/md", "RollingOut", "True", reason, 1);
+
+    assertThat(cluster.text().contains(NO_ACTION)).isEqualTo(reassures);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"InPlaceUpdating, true", "NewReason, false"})
+  void onlyAnOrdinaryUpdateInPlaceNeedsNoAction(String reason, boolean reassures) {
+    cluster.set("Machine/m", "status: {nodeRef: {name: n}}");
+    cluster.report("Machine/m", "Ready", "False", "NotReady", 1);
+    cluster.report("Machine/m", "Updating", "True", reason, 1);
+
+    assertThat(cluster.text().contains(NO_ACTION)).isEqualTo(reassures);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"False, CloudAtWork", "True, Unexplained"})
+  void anUnknownReasonOfAProviderIsAStepOnlyWhileTheClusterIsCreated(String ran, String cause) {
+    cluster.report(CLUSTER, "ControlPlaneInitialized", ran, "", 1);
+    cluster.report(CLUSTER, "InfrastructureReady", "False", "NotReady", 1);
+    cluster.report("AWSCluster/demo", "Ready", "False", "ReasonOfAnotherProvider", 1);
+
+    assertThat(cluster.json().path("cause").asText()).isEqualTo(cause);
+    assertThat(cluster.text()).doesNotContain(NO_ACTION);
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {CLUSTER, PLANE, "MachineDeployment/md"})
   void aStatusThatIsOlderThanItsSpecProvesNothing(String key) {
     cluster.set(key, "{metadata: {generation: 2}, status: {observedGeneration: 2}}");

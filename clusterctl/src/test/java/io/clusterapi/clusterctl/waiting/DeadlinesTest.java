@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A deadline counts from the latest progress, or from the end of a hold. */
@@ -111,6 +112,72 @@ class DeadlinesTest {
     cluster.report("Machine/m", "Other", "True", "Other", 0).put("lastTransitionTime", time);
 
     assertThat(isOverdue()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Cluster/demo, RemoteConnectionProbe",
+    "Machine/m, NodeHealthy",
+    "AWSMachine/m, InstanceReady"
+  })
+  void aFlappingConditionDoesNotHideAStuckMachine(String key, String type) {
+    cluster.set("Machine/m", "spec: {infrastructureRef: {kind: AWSMachine, name: m}}");
+    boot("m", 200);
+    cluster.report(key, type, key.equals("Machine/m") ? "Unknown" : "True", "", 1);
+    assertThat(isOverdue()).isFalse();
+
+    boot("m", 300);
+    assertThat(isOverdue()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Cluster/demo, RemoteConnectionProbe",
+    "KubeadmControlPlane/cp, EtcdClusterHealthy",
+    "MachineDeployment/md, Available",
+    "Machine/old, Ready"
+  })
+  void aFlappingConditionDoesNotHideAStuckRollout(String key, String type) {
+    cluster.set("Machine/old", "metadata: {creationTimestamp: '%s'}".formatted(ago(9 * DAY)));
+    cluster.set("Machine/old", "status: {nodeRef: {name: old}}");
+    cluster.report("Machine/old", "Ready", "True", "Ready", 9 * DAY);
+    cluster.report(key, type, "True", "", 1);
+    cluster.report(WORKERS, "RollingOut", "True", "RollingOut", 200);
+    assertThat(isOverdue()).isFalse();
+
+    cluster.report(WORKERS, "RollingOut", "True", "RollingOut", 360);
+    assertThat(isOverdue()).isTrue();
+
+    cluster.report("Machine/old", "UpToDate", "True", "UpToDate", 5);
+    assertThat(isOverdue()).as("an update in place is progress").isFalse();
+  }
+
+  @Test
+  void aCloudResourceThatIsCreatedAfterALongFailureIsProgress() {
+    cluster.report(CLUSTER, "InfrastructureReady", "False", "NotReady", DAY);
+    cluster.report("AWSCluster/demo", "Ready", "False", "NotReady", DAY);
+    assertThat(isOverdue()).isTrue();
+
+    cluster.report("AWSCluster/demo", "VpcReady", "True", "", 1);
+    assertThat(isOverdue()).isFalse();
+  }
+
+  @Test
+  void aMachineThatReplacesFailedReplacementsGetsNoNewDeadline() {
+    cluster.set("Machine/m", "metadata: {creationTimestamp: '%s'}".formatted(ago(2)));
+    boot("m", 1);
+    String check = "MachineHealthCheck/workers";
+    cluster.set(check, "status: {targets: [m]}");
+    cluster.report(check, "ReplacementsHealthy", "False", "ReplacementFailed", 29);
+    assertThat(cluster.json().path("deadline").asText()).isEqualTo(ago(-1));
+    assertThat(cluster.text()).doesNotContain("No action is needed");
+
+    cluster.report(check, "ReplacementsHealthy", "False", "ReplacementFailed", 31);
+    assertThat(isOverdue()).isTrue();
+    assertThat(cluster.text()).contains("kubectl describe machinehealthcheck workers");
+
+    cluster.set(check, "status: {targets: [other]}");
+    assertThat(isOverdue()).isFalse();
   }
 
   @Test

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterapi.e2e.stack.ClassCluster;
 import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
@@ -19,7 +20,10 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A planted planner waits forever. Users learn of it, and every simulated scenario would fail. */
+/**
+ * A planted planner waits forever, or a health check replaces Machines forever. Users learn of it,
+ * and every simulated scenario would fail.
+ */
 @Tag("ci")
 @Simulated
 class EndlessWaitTest {
@@ -31,6 +35,17 @@ class EndlessWaitTest {
           "AT ENTRY",
           "true",
           "RETURN");
+
+  private static final String HEALTH_CHECK =
+      """
+      apiVersion: cluster.x-k8s.io/v1beta2
+      kind: MachineHealthCheck
+      metadata: {name: workers, namespace: endless}
+      spec:
+        clusterName: demo
+        selector: {matchLabels: {cluster.x-k8s.io/deployment-name: demo-md-0}}
+        checks: {nodeStartupTimeoutSeconds: 600}
+      """;
 
   @Test
   void aPlannerThatWaitsForeverBecomesOverdueAndBreaksTheInvariant() throws Exception {
@@ -66,6 +81,46 @@ class EndlessWaitTest {
     assertThatThrownBy(stack::close)
         .isInstanceOf(AssertionError.class)
         .hasMessageContainingAll("is overdue, although no fault was injected", "Scaling");
+  }
+
+  @Test
+  void aHealthCheckThatReplacesMachinesForeverMakesNoProgress() throws Exception {
+    Stack stack =
+        Stack.start(
+            Files.createTempDirectory(Path.of("target"), "endless-"), List.of("aws"), Map.of());
+    TestCluster cluster = new TestCluster(stack, "endless", "demo").apply(1, 0).awaitReady(1, 0);
+    stack.api().apply(ClassCluster.yaml(HEALTH_CHECK));
+    setCommands(stack, "['exit 0']");
+    cluster.scaleWorkers(1);
+
+    Thread.sleep(Duration.ofMinutes(15).toMillis());
+    assertThat(describe(stack)).startsWith("Waiting:");
+    Thread.sleep(Duration.ofMinutes(40).toMillis());
+    assertThat(describe(stack)).startsWith("Problem:").contains("Overdue:");
+    assertThat(scrape(stack))
+        .anyMatch(line -> line.matches("capi_cluster_overdue\\{.*NodePending.*demo.* 1.0"));
+
+    setCommands(stack, "null");
+    Thread.sleep(Duration.ofMinutes(10).toMillis());
+    cluster.awaitReady(1, 1);
+    assertThat(stack.api().get(TestCluster.CORE, "MachineHealthCheck", "endless", "workers"))
+        .hasValueSatisfying(
+            check -> assertThat(check.findValuesAsText("reason")).doesNotContain("ReplacementFailed"));
+    assertThatThrownBy(stack::close)
+        .isInstanceOf(AssertionError.class)
+        .hasMessageContainingAll("is overdue, although no fault was injected", "NodePending");
+  }
+
+  private static void setCommands(Stack stack, String commands) {
+    stack
+        .api()
+        .patch(
+            TestCluster.BOOTSTRAP,
+            "KubeadmConfigTemplate",
+            "endless",
+            "demo-md-0",
+            ClassCluster.yaml(
+                "spec: {template: {spec: {preKubeadmCommands: %s}}}".formatted(commands)));
   }
 
   private static String describe(Stack stack) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.conditions.Fault;
+import io.clusterapi.model.conditions.Replacements;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -69,7 +70,13 @@ final class MachineWaits {
       return wait;
     }
     ObjectNode machine = entry.machine;
-    Optional<Instant> progress = facts.progress().ofMachine(machine, entry.host, facts.cluster());
+    // An overdue drain may be skipped, so it needs its own time.
+    Optional<Wait> looping = wait.cause() == Cause.Draining ? Optional.empty() : inLoop(wait, machine);
+    if (looping.isPresent()) {
+      return looping.get();
+    }
+    Optional<Instant> progress =
+        facts.progress().ofMachine(machine, entry.host, facts.cluster(), wait.since());
     String timeout =
         switch (wait.cause()) {
           case Draining -> "nodeDrainTimeoutSeconds";
@@ -81,6 +88,26 @@ final class MachineWaits {
     Wait judged =
         Deadlines.judge(wait, progress.map(time -> time.plusSeconds(declared)), facts.now());
     return wait.cause() == Cause.Draining ? resorts.offerSkipOfDrain(judged, machine) : judged;
+  }
+
+  /** Once a replacement has failed too, further Machines share one deadline. */
+  private Optional<Wait> inLoop(Wait wait, ObjectNode machine) {
+    String name = Facts.name(machine);
+    for (ObjectNode check : facts.own(Groups.CLUSTER, "MachineHealthCheck")) {
+      Reported loop = Reported.of(check, Replacements.TYPE);
+      if (loop.isUnmet()
+          && Facts.created(machine).compareTo(loop.since()) >= 0
+          && check.at("/status/targets").valueStream().anyMatch(one -> one.asText().equals(name))) {
+        return Optional.of(
+            Deadlines.judge(
+                wait.detail(loop.sentence())
+                    .expecting(Promise.REPLACEMENT)
+                    .unattended(false, Facts.kubectl("describe", check)),
+                LatestProgress.parse(loop.since()),
+                facts.now()));
+      }
+    }
+    return Optional.empty();
   }
 
   private List<Entry> entries() {
@@ -277,7 +304,7 @@ final class MachineWaits {
       boolean updating = Reported.of(machine, "Updating").isTrue();
       return wait.because(Reported.of(machine, "Ready"))
           .expecting(isControlPlane(machine) && !updating ? Promise.COMPONENTS : Promise.READINESS)
-          .unattended(updating, look);
+          .unattended(Reported.of(machine, "Updating").reason().equals("InPlaceUpdating"), look);
     }
     Reported node = unmet.get();
     // Pressure on a ready Node may never end.

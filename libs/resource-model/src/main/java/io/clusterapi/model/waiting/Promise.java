@@ -46,6 +46,11 @@ enum Promise {
       60,
       "etcd and the control-plane Pods on the Machine",
       "Find the component that is not healthy, and read its log"),
+  REPLACEMENT(
+      30,
+      "the Machines with which a health check replaces unhealthy ones",
+      "Replacing the Machines does not help. Read the boot log of a new instance, check its image"
+          + " and its network, and compare the health check's timeouts with the time to boot"),
   SUCCESSOR(
       120,
       "controlplane-svc, which creates the replacement",

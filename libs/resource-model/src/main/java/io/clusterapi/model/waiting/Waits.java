@@ -97,8 +97,10 @@ public final class Waits {
       return wait;
     }
     facts.unsettledMachines();
-    Stream<String> holdEnds = rollouts.findHoldEnds();
-    return Deadlines.judge(wait, facts.progress().ofCluster(facts.known(), holdEnds), facts.now());
+    List<String> holdEnds = rollouts.findHoldEnds().toList();
+    Optional<Instant> progress =
+        facts.progress().ofCluster(facts.known().toList(), holdEnds, wait.since());
+    return Deadlines.judge(wait, progress, facts.now());
   }
 
   /** A pause lets certificates expire, and resuming alone would not bring that cluster back. */
@@ -342,10 +344,9 @@ public final class Waits {
         .or(() -> step.or(() -> infrastructure).map(found -> ofCloudStep(object, found)));
   }
 
-  /** Other providers have reasons of their own, so only one of ours can prove to be no step. */
+  /** Other providers name the steps of a creation as they like. Later, nothing proves a step. */
   private Wait ofCloudStep(ObjectNode object, Reported step) {
     if (!step.isRoutine()
-        && ReasonCatalog.find(step.reason()).isPresent()
         && Reported.of(cluster, "ControlPlaneInitialized").isTrue()) {
       return StatusWaits.unexplained(object, Facts.title(object), step);
     }

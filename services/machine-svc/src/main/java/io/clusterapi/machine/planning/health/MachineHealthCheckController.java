@@ -112,7 +112,7 @@ public final class MachineHealthCheckController implements Controller<MachineHea
       return scope.build();
     }
     if (scope.memory().initializedAt() == 0 && cluster.get().controlPlaneInitialized()) {
-      scope.remember(new HealthCheckMemory(snapshot.now().toEpochMilli()));
+      scope.remember(new HealthCheckMemory(snapshot.now().toEpochMilli(), scope.memory().failingSince()));
     }
     checkMachines(cluster.get(), scope);
     check.getStatus().observedGeneration = check.getMetadata().getGeneration();
@@ -151,6 +151,8 @@ public final class MachineHealthCheckController implements Controller<MachineHea
     int notHealthy = inQuestion.size() - healthy.size();
     RemediationBudget budget = RemediationBudget.of(check.getSpec(), targets.count(), notHealthy);
     MachineHealthCheckStatus status = check.getStatus();
+    boolean improved =
+        status.currentHealthy != null && status.currentHealthy < targets.count() - notHealthy;
     status.expectedMachines = targets.count();
     status.currentHealthy = targets.count() - notHealthy;
     status.remediationsAllowed = budget.left();
@@ -172,6 +174,7 @@ public final class MachineHealthCheckController implements Controller<MachineHea
     ExternalRemediation external = new ExternalRemediation(scope);
     external.withdrawAllExcept(() -> notHealthy(selected, inQuestion, healthy));
     List<Machine> inspected = new ArrayList<>();
+    List<Machine> failed = new ArrayList<>();
     for (Unhealthy target : unhealthy) {
       boolean certain =
           needsNoInspection(target, cluster, budget.allowed())
@@ -181,9 +184,13 @@ public final class MachineHealthCheckController implements Controller<MachineHea
       }
       if (certain || inspection.confirms(target.machine(), target.health())) {
         markUnhealthy(target, budget.allowed(), scope);
+        if (target.health().reason() != MachineReason.HasRemediateAnnotation) {
+          failed.add(target.machine());
+        }
       }
     }
     inspection.forgetAllExcept(inspected);
+    new ReplacementLoop(scope).plan(targets, healthy, failed, improved);
   }
 
   /**
