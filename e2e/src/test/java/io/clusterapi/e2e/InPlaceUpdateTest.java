@@ -23,6 +23,7 @@ import io.clusterapi.model.manifest.Manifests;
 import io.clusterapi.model.runtime.InPlaceMarks;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -174,6 +175,78 @@ definitions:
       unregister(cloud);
     }
     cluster.deleteAndAwaitGone(bundle);
+  }
+
+  @Test
+  void noMachineIsReplacedWhileTheExtensionDecidesOrForbidsIt() throws Exception {
+    TestCluster cluster = new TestCluster(stack, "forbidden", "forbidden");
+    ClassCluster topology = new ClassCluster(stack, cluster);
+    Bundle bundle = applyClass(cluster);
+    topology.awaitSettled(3, 2);
+    List<String> uids = uids(cluster);
+    try (TestExtension extension = TestUpdater.covering().on("UpdateMachine", this::write)) {
+      TestUpdater.cover(extension, "retryAfterSeconds: 1");
+      TestUpdater.register(stack.api(), "strict", extension, cluster.namespace());
+      setVariable(topology, "machineType", "m5.xlarge");
+      awaitKept(topology, uids, "WaitingForRolloutDecision");
+
+      TestUpdater.cover(extension, "allowedOperations: [UpdateInPlace], maxReplaced: 0");
+      awaitKept(topology, uids, "unknown field maxReplaced");
+
+      // The extension covers the change, but the provider rejects it.
+      TestUpdater.cover(extension, "allowedOperations: [UpdateInPlace]", "instanceType");
+      awaitKept(topology, uids, "RolloutBlocked");
+      assertThat(readOwners(topology)).allMatch(owner -> owner.contains("spec.instanceType"));
+
+      TestUpdater.cover(extension, "allowedOperations: [Replace]", "instanceType");
+      Thread.sleep(Duration.ofMinutes(5).toMillis());
+      cluster.await("new Machines", () -> Collections.disjoint(uids, uids(cluster)));
+      assertThat(written).isEmpty();
+    } finally {
+      unregister("strict");
+    }
+    cluster.deleteAndAwaitGone(bundle);
+  }
+
+  @Test
+  void aFailedUpdateDoesNotCountAsCompleted() throws Exception {
+    TestCluster cluster = new TestCluster(stack, "failing", "failing");
+    createNamespace(cluster);
+    Bundle bundle =
+        new Recipe("aws", cluster.namespace(), cluster.name(), Recipe.KUBERNETES, 1, 1)
+            .bundle(List.of());
+    bundle.apply(stack.api(), line -> {});
+    List<String> uids = uids(cluster.awaitReady(1, 1));
+    try (TestExtension extension = TestUpdater.covering("files")) {
+      extension.on("UpdateMachine", (request, answer) -> answer.put("updateStatus", "Failed"));
+      TestUpdater.register(stack.api(), "failing", extension, cluster.namespace());
+      TestUpdater.addFile(stack.api(), cluster.namespace(), cluster.name() + "-md-0", "hello");
+      cluster.await(
+          "the failure",
+          () -> cluster.workerMachines().get(0).toString().contains("InPlaceUpdateFailed"));
+
+      extension.on(
+          "UpdateMachine", (request, answer) -> answer.put("updateStatus", "CompletedButDirty"));
+      Thread.sleep(Duration.ofMinutes(5).toMillis());
+      assertThat(uids(cluster.awaitReady(1, 1))).isEqualTo(uids);
+      assertThat(cluster.workerMachines().get(0).path("status").toString())
+          .contains("NotUpdating", "CompletedButDirty");
+    } finally {
+      unregister("failing");
+    }
+    cluster.deleteAndAwaitGone(bundle);
+  }
+
+  private static void awaitKept(ClassCluster topology, List<String> uids, String text)
+      throws InterruptedException {
+    topology
+        .cluster()
+        .await(
+            text,
+            () -> {
+              assertKept(topology, uids);
+              return readOwners(topology).stream().allMatch(owner -> owner.contains(text));
+            });
   }
 
   private void write(JsonNode request, ObjectNode answer) {

@@ -23,9 +23,19 @@ public final class TestUpdater {
 
   /** An extension that covers these fields of any spec. It has no handler of UpdateMachine yet. */
   public static TestExtension covering(String... fields) throws IOException {
-    return new TestExtension()
-        .on("CanUpdateMachine", cover("/spec/", fields))
-        .on("CanUpdateMachineSet", cover("/spec/template/spec/", fields));
+    return cover(new TestExtension(), "", fields);
+  }
+
+  /**
+   * Lets an extension cover these fields.
+   *
+   * @param terms further fields of its responses, such as {@code retryAfterSeconds: 1}
+   */
+  public static TestExtension cover(TestExtension extension, String terms, String... fields) {
+    ObjectNode further = ClassCluster.yaml("{status: Success, %s}".formatted(terms));
+    return extension
+        .on("CanUpdateMachine", addPatches("/spec/", further, fields))
+        .on("CanUpdateMachineSet", addPatches("/spec/template/spec/", further, fields));
   }
 
   /** Registers it for a namespace, and waits until the Clusters there have learnt of it. */
@@ -105,7 +115,8 @@ spec:
         .orElse("");
   }
 
-  private static TestExtension.Behaviour cover(String spec, String... fields) {
+  private static TestExtension.Behaviour addPatches(
+      String spec, ObjectNode further, String... fields) {
     return (request, answer) ->
         request
             .path("desired")
@@ -123,6 +134,7 @@ spec:
                                   .put("path", path)
                                   .set("value", desired.at(path)));
                   answer
+                      .<ObjectNode>setAll(further)
                       .putObject(object + "Patch")
                       .put("patchType", "JSONPatch")
                       .put("patch", Mapper.toBytes(patch));

@@ -3,9 +3,12 @@ package io.clusterapi.loop.plan;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.feature.Features;
 import io.clusterapi.model.runtime.InPlaceMarks;
 import io.clusterapi.planning.ChildNames;
+import io.fabric8.kubernetes.api.model.Condition;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,14 +17,36 @@ public final class InPlaceUpdater {
   /** A plan calls no extension. It adds this to the reasons of a replacement. */
   public static final String IN_PLANS = "unless the extension updates it in place";
 
+  /** The reason of a question that is repeated because the extension is still deciding. */
+  public static final String DECIDING = "WaitingForRolloutDecision";
+
+  /** The reason of a question that is repeated because no possible operation is allowed. */
+  public static final String BLOCKED = "RolloutBlocked";
+
+  /** How long an extension's response holds, unless it has {@code retryAfterSeconds}. */
+  public static final Duration VALIDITY = Duration.ofMinutes(5);
+
+  /** Why no extension can update a Machine whose instance was adopted after a restore. */
+  public static final String ADOPTED = "the specs of an adopted instance are unknown";
+
   private InPlaceUpdater() {}
 
+  /** The result of an operation that has updated a Machine. */
+  public record Completion(boolean dirty) {}
+
   /**
-   * The result of an operation that asks whether a change can be made in place.
+   * The result of an operation that asks whether a change can be made in place. It always permits
+   * an update or a replacement. While the extension permits neither, the operation is retried.
    *
    * @param obstacle why Machines must be replaced; empty if they need not
+   * @param keepsAvailability whether a Machine stays available during its update
+   * @param expiresAt in epoch milliseconds; 0 if the verdict does not expire
    */
-  public record Verdict(String obstacle) {
+  public record Verdict(String obstacle, boolean keepsAvailability, long expiresAt) {
+    public Verdict(String obstacle) {
+      this(obstacle, false, 0);
+    }
+
     /** Empty until the operation has succeeded. */
     public static Optional<Verdict> of(Operation question) {
       return question
@@ -63,8 +88,51 @@ public final class InPlaceUpdater {
         .forEach(Operation::forget);
   }
 
+  /**
+   * The verdict on which a rollout may act. An expired one is forgotten, so that the next plan asks
+   * again. No timer does that: a rollout that takes no step calls nobody.
+   */
+  public static Optional<Verdict> takeVerdict(Operation question, PlanningScope<?, ?> scope) {
+    Optional<Verdict> verdict = Verdict.of(question);
+    long expiresAt = verdict.map(Verdict::expiresAt).orElse(0L);
+    if (expiresAt != 0 && expiresAt <= scope.now().toEpochMilli()) {
+      question.forget();
+      scope.wakeAfter(Duration.ofSeconds(1));
+      return Optional.empty();
+    }
+    return verdict;
+  }
+
+  public static boolean isBlocked(Operation question) {
+    return hasReason(question, BLOCKED);
+  }
+
+  /** Gives a True condition RollingOut the reason for which an extension holds the rollout. */
+  public static void showReason(Condition rollingOut, List<Operation> questions) {
+    if (!Conditions.TRUE.equals(rollingOut.getStatus())) {
+      return;
+    }
+    if (questions.stream().anyMatch(question -> hasReason(question, DECIDING))) {
+      rollingOut.setReason(DECIDING);
+    } else if (questions.stream().anyMatch(InPlaceUpdater::isBlocked)) {
+      rollingOut.setReason(BLOCKED);
+    }
+  }
+
+  private static boolean hasReason(Operation question, String reason) {
+    return question.isUnderWay()
+        && question
+            .state()
+            .flatMap(OperationState::problem)
+            .filter(problem -> problem.reason().equals(reason))
+            .isPresent();
+  }
+
   /** The line of the condition RollingOut about a question; empty if it allows the update. */
   public static Optional<String> describe(Operation question) {
+    if (isBlocked(question)) {
+      return Optional.of(question.describe("The rollout is blocked"));
+    }
     Optional<Verdict> verdict = Verdict.of(question);
     return verdict.isEmpty()
         ? Optional.of(question.describe("Asking whether the change can be made in place"))

@@ -11,6 +11,7 @@ import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.core.Machine;
+import io.clusterapi.model.core.MachineSet;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.smallrye.mutiny.Uni;
 import java.util.List;
@@ -73,6 +74,50 @@ public final class Clones {
                   .all()
                   .unis(readReferenced(spec.path("infrastructureRef")), bootstrap)
                   .with((host, found) -> new HookObjects(owner, host, found));
+            });
+  }
+
+  /** A MachineSet that has lost a template, with templates made from one of its Machines. */
+  public Uni<HookObjects> reconstructSet(String set, String machine) {
+    return Uni.combine()
+        .all()
+        .unis(read(MachineSet.class, set), readAll(Machine.class, machine))
+        .with(
+            (owner, clones) ->
+                new HookObjects(
+                    owner,
+                    toTemplate(
+                        clones.infrastructure(), owner.at("/spec/template/spec/infrastructureRef")),
+                    clones
+                        .bootstrap()
+                        .map(
+                            config ->
+                                toTemplate(
+                                    config, owner.at("/spec/template/spec/bootstrap/configRef")))));
+  }
+
+  private ObjectNode toTemplate(ObjectNode clone, JsonNode reference) {
+    ObjectNode template = clone.deepCopy().retain("apiVersion");
+    template
+        .put("kind", reference.path("kind").asText())
+        .putObject("metadata")
+        .put("name", reference.path("name").asText())
+        .put("namespace", namespace);
+    template
+        .withObject("/spec/template")
+        .set("spec", clone.deepCopy().withObjectProperty("spec").remove(OF_THE_HOST));
+    return template;
+  }
+
+  /** A new clone of a template, under the name of the clone that it would replace. */
+  public Uni<ObjectNode> previewReplacement(ObjectNode clone, JsonNode reference) {
+    return readReferenced(reference)
+        .map(
+            template -> {
+              ObjectNode next = clone.deepCopy().retain("metadata");
+              next.put("apiVersion", template.path("apiVersion").asText())
+                  .put("kind", template.path("kind").asText().replaceFirst("Template$", ""));
+              return next.set("spec", template.withObject("/spec/template/spec"));
             });
   }
 

@@ -1,5 +1,7 @@
 package io.clusterapi.http.inplace;
 
+import static io.clusterapi.http.inplace.HookResponse.unusable;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.http.protocol.ApiFailure;
@@ -55,6 +57,14 @@ public record HookObjects(
             ? ""
             : "the extension does not cover "
                 + String.join(", ", uncovered.stream().limit(MAX_NAMED).toList()));
+  }
+
+  /** The fields of a response that may hold a patch. */
+  List<String> patchFields() {
+    return isOfSet()
+        ? List.of(
+            "machineSetPatch", "infrastructureMachineTemplatePatch", "bootstrapConfigTemplatePatch")
+        : List.of("machinePatch", "infrastructureMachinePatch", "bootstrapConfigPatch");
   }
 
   private boolean isOfSet() {
@@ -113,9 +123,5 @@ public record HookObjects(
     } catch (ApiFailure e) {
       throw unusable(field + ".patch: " + e.getMessage());
     }
-  }
-
-  private static OperationFailure unusable(String problem) {
-    return UpdaterClient.failure("the extension's answer is unusable: " + problem);
   }
 }

@@ -4,8 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.http.InternalCall;
 import io.clusterapi.http.ServiceClient;
+import io.clusterapi.http.inplace.HookResponse.Allowed;
+import io.clusterapi.http.inplace.HookResponse.Permission;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.operation.OperationResult;
+import io.clusterapi.loop.plan.InPlaceUpdater.Completion;
 import io.clusterapi.loop.plan.InPlaceUpdater.Verdict;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
@@ -13,6 +16,7 @@ import io.clusterapi.model.redaction.TextRedaction;
 import io.clusterapi.model.runtime.InPlaceMarks;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.http.HttpMethod;
+import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
 
@@ -35,19 +39,44 @@ public final class UpdaterClient {
     this.namespace = namespace;
   }
 
-  /** Calls CanUpdateMachine or CanUpdateMachineSet. */
-  public Uni<Verdict> ask(HookObjects current, HookObjects desired) {
+  /**
+   * Calls CanUpdateMachine or CanUpdateMachineSet. A change that cannot be made in place is asked
+   * about too, because the extension may forbid the replacement.
+   *
+   * @param obstacle why no extension can make the change in place; empty if none is known
+   * @param dryRun runs before an update is permitted, and may fail with {@link Clones.Unfit}
+   */
+  public Uni<Verdict> ask(
+      HookObjects current, HookObjects desired, String obstacle, Uni<?> dryRun, Clock clock) {
     String hook = "CanUpdate" + current.owner().path("kind").asText();
     return call(hook, Map.of("current", current.toTree(), "desired", desired.toTree()))
-        .map(
-            answer ->
-                answer
-                    .map(given -> current.judge(given, desired))
-                    .orElseGet(() -> new Verdict(describeMissing(hook))));
+        .chain(
+            answer -> {
+              if (answer.isEmpty()) {
+                return Uni.createFrom().item(new Verdict(describeMissing(hook)));
+              }
+              Permission permission =
+                  HookResponse.readPermission(answer.get(), current.patchFields());
+              String known =
+                  obstacle.isEmpty() ? current.judge(answer.get(), desired).obstacle() : obstacle;
+              Uni<String> found =
+                  known.isEmpty() && permission.allowed().contains(Allowed.UpdateInPlace)
+                      ? dryRun
+                          .replaceWith("")
+                          .onFailure(UpdaterClient::isRejection)
+                          .recoverWithItem(Throwable::getMessage)
+                      : Uni.createFrom().item(known);
+              return found.map(why -> permission.decide(why, clock.instant()));
+            });
   }
 
-  /** Calls UpdateMachine, and returns its answer of Success. */
-  public Uni<JsonNode> update(HookObjects desired) {
+  /** Whether an object cannot take the change. A missing template is awaited instead. */
+  public static boolean isRejection(Throwable cause) {
+    return cause instanceof Clones.Unfit && !(cause instanceof Clones.MissingTemplate);
+  }
+
+  /** Calls UpdateMachine, and fails until the extension reports that the update is complete. */
+  public Uni<Completion> update(HookObjects desired) {
     return call(InPlaceMarks.UPDATE_HOOK, Map.of("desired", desired.toTree()))
         .map(
             answer ->
@@ -55,21 +84,16 @@ public final class UpdaterClient {
                     () ->
                         failure(
                             describeMissing(InPlaceMarks.UPDATE_HOOK)
-                                + "; register one, or delete the Machine")));
+                                + "; register one, or delete the Machine")))
+        .map(HookResponse::readCompletion);
   }
 
-  /**
-   * The result of a question. If an object cannot take the change, Machines are replaced. A missing
-   * template is awaited.
-   */
+  /** The result of a question. A Machine that has lost one of its objects is replaced. */
   public static Uni<OperationResult> toResult(Uni<Verdict> question) {
     return question
-        .onFailure(
-            cause -> cause instanceof Clones.Unfit && !(cause instanceof Clones.MissingTemplate))
-        .recoverWithItem(unfit -> new Verdict(unfit.getMessage()))
-        .map(
-            verdict ->
-                OperationResult.of(new Verdict(TextRedaction.redact(verdict.obstacle())).toJson()));
+        .onFailure(UpdaterClient::isRejection)
+        .recoverWithItem(unfit -> new Verdict(TextRedaction.redact(unfit.getMessage())))
+        .map(verdict -> OperationResult.of(verdict.toJson()));
   }
 
   public static OperationFailure failure(String message) {

@@ -18,6 +18,12 @@ public final class InPlaceMarks {
   /** On a MachineSet that has handed Machines to a newer set. It stays until they are updated. */
   public static final String HANDED_OVER = "capi.clusterapi.io/machines-handed-over";
 
+  /** On a worker during an update that, by its extension, does not affect availability. */
+  public static final String KEEPS_AVAILABILITY = "capi.clusterapi.io/update-keeps-availability";
+
+  /** On a Machine whose last update has ended with the status CompletedButDirty. */
+  public static final String DIRTY = "capi.clusterapi.io/update-dirty";
+
   public static final String UPDATE_HOOK = "UpdateMachine";
 
   /** Upstream's message in the conditions Updating and UpToDate. */
@@ -28,6 +34,11 @@ public final class InPlaceMarks {
   /** Whether the Machine with these annotations is in any step of an update. */
   public static boolean isUpdating(Map<String, String> annotations) {
     return annotations.containsKey(IN_PROGRESS) || isHookPending(annotations);
+  }
+
+  /** Whether the Machine counts as unavailable because of an update. */
+  public static boolean isDisrupted(Map<String, String> annotations) {
+    return isUpdating(annotations) && !annotations.containsKey(KEEPS_AVAILABILITY);
   }
 
   public static boolean isHookPending(Map<String, String> annotations) {

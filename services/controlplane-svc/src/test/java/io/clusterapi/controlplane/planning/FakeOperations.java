@@ -88,8 +88,14 @@ final class FakeOperations {
           cluster.table.succeed(intent, "{}", List.of(kubeconfig(request)));
       case EtcdMembers.OBSERVE -> cluster.table.succeed(intent, etcd(request), List.of());
       case InPlaceUpdates.ASK + ":updater" ->
-          cluster.table.succeed(
-              intent, new InPlaceUpdater.Verdict(cluster.obstacle).toJson(), List.of());
+          cluster
+              .handlers
+              .getOrDefault(
+                  intent.type(),
+                  any ->
+                      cluster.table.succeed(
+                          intent, new InPlaceUpdater.Verdict(cluster.obstacle).toJson(), List.of()))
+              .accept(intent);
       case EtcdLeadership.MOVE -> {
         cluster.leader = request.path("target").asText();
         cluster.table.succeed(intent, "{}", List.of());

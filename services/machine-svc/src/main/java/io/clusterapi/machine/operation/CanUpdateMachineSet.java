@@ -11,6 +11,8 @@ import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineSet;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
+import java.time.Clock;
+import java.util.Objects;
 
 /**
  * Asks whether the Machines of an old set can become those of the current set. A dry run on one of
@@ -18,31 +20,47 @@ import jakarta.inject.Singleton;
  */
 @Singleton
 class CanUpdateMachineSet extends UpdaterOperation<InPlaceRollout.Question> {
-  CanUpdateMachineSet(ServiceClient services) {
+  private final Clock clock;
+
+  CanUpdateMachineSet(ServiceClient services, Clock clock) {
     super(InPlaceRollout.ASK, InPlaceRollout.Question.class, services);
+    this.clock = clock;
   }
+
+  /**
+   * @param obstacle why no extension can update the set; empty if none is known
+   */
+  private record OldSet(HookObjects objects, String obstacle) {}
 
   @Override
   protected Uni<OperationResult> perform(
       InPlaceRollout.Question request, Clones clones, UpdaterClient updater) {
-    // Users may delete the templates of an old set. Its Machines can still be replaced.
-    Uni<HookObjects> current =
-        clones
-            .readAll(MachineSet.class, request.oldSet())
-            .onFailure(Clones.MissingTemplate.class)
-            .transform(missing -> new Clones.Unfit(missing.getMessage()));
     return UpdaterClient.toResult(
-        clones
-            .readAll(MachineSet.class, request.newSet())
-            .chain(
-                desired ->
-                    current
-                        .chain(old -> updater.ask(old, desired))
-                        .call(
-                            verdict ->
-                                verdict.allows()
-                                    ? tryHost(request.machine(), desired, clones)
-                                    : Uni.createFrom().voidItem())));
+        Uni.combine()
+            .all()
+            .unis(readOldSet(request, clones), clones.readAll(MachineSet.class, request.newSet()))
+            .withUni(
+                (old, desired) ->
+                    updater.ask(
+                        old.objects(),
+                        desired,
+                        old.obstacle(),
+                        Uni.createFrom()
+                            .deferred(() -> tryHost(request.machine(), desired, clones)),
+                        clock)));
+  }
+
+  /** Users may delete the templates of an old set. Its Machines can still be replaced. */
+  private static Uni<OldSet> readOldSet(InPlaceRollout.Question request, Clones clones) {
+    return clones
+        .readAll(MachineSet.class, request.oldSet())
+        .map(objects -> new OldSet(objects, Objects.requireNonNullElse(request.obstacle(), "")))
+        .onFailure(Clones.MissingTemplate.class)
+        .recoverWithUni(
+            missing ->
+                clones
+                    .reconstructSet(request.oldSet(), request.machine())
+                    .map(objects -> new OldSet(objects, missing.getMessage())));
   }
 
   private static Uni<?> tryHost(String machine, HookObjects desired, Clones clones) {

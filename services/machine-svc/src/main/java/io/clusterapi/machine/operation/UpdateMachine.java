@@ -9,11 +9,11 @@ import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.operation.OperationResult;
 import io.clusterapi.machine.planning.machine.MachineUpdate;
 import io.clusterapi.machine.planning.state.MachineReason;
+import io.clusterapi.model.Mapper;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.runtime.InPlaceMarks;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
-import java.time.Duration;
 
 /** Calls the hook UpdateMachine until the extension reports the end of its work. */
 @Singleton
@@ -33,13 +33,14 @@ class UpdateMachine extends UpdaterOperation<MachineUpdate.Subject> {
               objects.bootstrap().ifPresent(UpdateMachine::requireMark);
             })
         .chain(updater::update)
-        .map(UpdateMachine::requireDone);
+        .map(completion -> OperationResult.of(Mapper.valueToTree(completion).toString()));
   }
 
   /** A foreign control plane writes the objects itself. The mark shows that it has. */
   private static void requireMark(JsonNode object) {
     if (!object.at("/metadata/annotations").has(InPlaceMarks.IN_PROGRESS)) {
-      throw running(
+      throw OperationFailure.throttled(
+          MachineReason.InPlaceUpdating.name(),
           "waiting for the annotation %s on %s %s"
               .formatted(
                   InPlaceMarks.IN_PROGRESS,
@@ -47,19 +48,5 @@ class UpdateMachine extends UpdaterOperation<MachineUpdate.Subject> {
                   object.at("/metadata/name").asText()),
           null);
     }
-  }
-
-  private static OperationResult requireDone(JsonNode answer) {
-    long seconds = answer.path("retryAfterSeconds").asLong();
-    if (seconds > 0) {
-      throw running(
-          answer.path("message").asText(),
-          Duration.ofSeconds(Math.min(seconds, Duration.ofDays(1).toSeconds())));
-    }
-    return OperationResult.done();
-  }
-
-  private static OperationFailure running(String message, Duration pause) {
-    return OperationFailure.throttled(MachineReason.InPlaceUpdating.name(), message, pause);
   }
 }

@@ -9,22 +9,36 @@ import io.clusterapi.http.inplace.HookObjects;
 import io.clusterapi.http.inplace.UpdaterClient;
 import io.clusterapi.http.inplace.UpdaterOperation;
 import io.clusterapi.loop.operation.OperationResult;
+import io.clusterapi.loop.plan.InPlaceUpdater;
 import io.clusterapi.loop.plan.InPlaceUpdater.Verdict;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.bootstrap.KubeadmConfig;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.core.ContractVersionedObjectReference;
 import io.clusterapi.model.core.Machine;
+import io.clusterapi.model.move.YoungerHost;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
+import java.time.Clock;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Asks whether a Machine can take its control plane's spec in place. */
 @Singleton
 class CanUpdateMachine extends UpdaterOperation<InPlaceUpdates.Question> {
-  CanUpdateMachine(ServiceClient services) {
+  private final Clock clock;
+
+  CanUpdateMachine(ServiceClient services, Clock clock) {
     super(InPlaceUpdates.ASK, InPlaceUpdates.Question.class, services);
+    this.clock = clock;
   }
+
+  /**
+   * The infrastructure machine before and after the change.
+   *
+   * @param obstacle why no extension can make that change in place; empty if none is known
+   */
+  private record HostChange(ObjectNode current, ObjectNode desired, String obstacle) {}
 
   @Override
   protected Uni<OperationResult> perform(
@@ -47,35 +61,55 @@ class CanUpdateMachine extends UpdaterOperation<InPlaceUpdates.Question> {
                         .chain(stored -> ask(controlPlane, stored, clones, updater))));
   }
 
-  private static Uni<Verdict> ask(
+  private Uni<Verdict> ask(
       KubeadmControlPlane controlPlane, HookObjects stored, Clones clones, UpdaterClient updater) {
-    ContractVersionedObjectReference template =
-        controlPlane.getSpec().machineTemplate.spec.infrastructureRef;
-    ObjectNode host = stored.infrastructure();
-    if (!template.kind.equals(host.path("kind").asText() + "Template")
-        || stored.bootstrap().isEmpty()) {
-      throw new Clones.Unfit(
-          "the Machine's infrastructure or bootstrap kind differs from the control plane's"
-              + " template");
+    if (stored.bootstrap().isEmpty()) {
+      throw new Clones.Unfit("the Machine has no bootstrap configuration");
     }
     ObjectNode config = stored.bootstrap().get();
     ConfigsInQuestion specs =
         ConfigsInQuestion.of(Mapper.fromTree(config, KubeadmConfig.class).getSpec(), controlPlane);
     ObjectNode machine = stored.owner().deepCopy();
     machine.withObjectProperty("spec").put("version", controlPlane.getSpec().version);
-    return Uni.combine()
-        .all()
-        .unis(clones.previewDefaults(host), clones.previewCloning(host, template.name))
-        .withUni(
-            (current, desired) ->
+    boolean adopted = machine.at("/metadata/annotations").has(YoungerHost.ADOPTED);
+    return previewChange(
+            stored.infrastructure(),
+            controlPlane.getSpec().machineTemplate.spec.infrastructureRef,
+            clones)
+        .chain(
+            host ->
                 updater.ask(
                     new HookObjects(
                         stored.owner(),
-                        current.set("metadata", desired.get("metadata")),
+                        host.current(),
                         Optional.of(config.deepCopy().set("spec", specs.current()))),
                     new HookObjects(
                         machine,
-                        desired,
-                        Optional.of(config.deepCopy().set("spec", specs.desired())))));
+                        host.desired(),
+                        Optional.of(config.deepCopy().set("spec", specs.desired()))),
+                    adopted ? InPlaceUpdater.ADOPTED : host.obstacle(),
+                    Uni.createFrom().voidItem(),
+                    clock));
+  }
+
+  private static Uni<HostChange> previewChange(
+      ObjectNode host, ContractVersionedObjectReference template, Clones clones) {
+    Function<String, Uni<HostChange>> replacement =
+        obstacle ->
+            clones
+                .previewReplacement(host, Mapper.valueToTree(template))
+                .map(desired -> new HostChange(host, desired, obstacle));
+    if (!template.kind.equals(host.path("kind").asText() + "Template")) {
+      return replacement.apply(
+          "the Machine's infrastructure kind differs from the control plane's template");
+    }
+    return Uni.combine()
+        .all()
+        .unis(clones.previewDefaults(host), clones.previewCloning(host, template.name))
+        .with(
+            (current, desired) ->
+                new HostChange(current.set("metadata", desired.get("metadata")), desired, ""))
+        .onFailure(UpdaterClient::isRejection)
+        .recoverWithUni(rejection -> replacement.apply(rejection.getMessage()));
   }
 }

@@ -14,10 +14,12 @@ import io.clusterapi.controlplane.planning.machines.MachineHealth;
 import io.clusterapi.controlplane.planning.machines.RemediationData;
 import io.clusterapi.controlplane.planning.machines.UpToDate;
 import io.clusterapi.controlplane.planning.members.Defragmentation;
+import io.clusterapi.controlplane.planning.members.InPlaceUpdates;
 import io.clusterapi.controlplane.planning.members.Remediation;
 import io.clusterapi.controlplane.planning.state.ControlPlaneMachine;
 import io.clusterapi.events.MachineObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.loop.plan.InPlaceUpdater;
 import io.clusterapi.model.conditions.Aggregate;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.conditions.Fault;
@@ -352,6 +354,7 @@ final class ControlPlaneConditions {
     if (!causes.isEmpty()) {
       rollingOut.setMessage(rollingOut.getMessage() + "\n" + ConditionText.bullets(causes));
     }
+    InPlaceUpdater.showReason(rollingOut, InPlaceUpdates.findQuestions(scope));
     return rollingOut;
   }
 

@@ -25,11 +25,13 @@ import io.clusterapi.model.move.YoungerHost;
 import io.clusterapi.planning.Note;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
  * Updates an outdated Machine in place where a rollout would delete it. So the control plane can
- * afford to lose that Machine if its update fails.
+ * afford to lose that Machine if its update fails. An update that does not affect availability
+ * needs no such spare Machine.
  */
 public final class InPlaceUpdates {
   public static final String ASK = "can-update-machine";
@@ -57,11 +59,7 @@ public final class InPlaceUpdates {
    * the others.
    */
   public static void reviewAnswers(ControlPlaneScope scope) {
-    List<Operation> wanted =
-        scope.machines().stream()
-            .filter(machine -> isEligible(machine, scope))
-            .map(machine -> question(machine, scope))
-            .toList();
+    List<Operation> wanted = findQuestions(scope);
     InPlaceUpdater.forgetOthers(scope, ASK, wanted);
     wanted.stream()
         .filter(question -> question.state().isPresent())
@@ -70,14 +68,24 @@ public final class InPlaceUpdates {
         .forEach(scope.upgradeHolds()::add);
   }
 
+  /** The questions about the outdated Machines, whether or not they have begun. */
+  public static List<Operation> findQuestions(ControlPlaneScope scope) {
+    return scope.machines().stream()
+        .filter(machine -> isAskedAbout(machine, scope))
+        .map(machine -> question(machine, scope))
+        .toList();
+  }
+
+  /** Returns false if the rollout is to add its surge Machine. All Machines are healthy. */
+  static boolean planBeforeSurge(ControlPlaneMachine machine, ControlPlaneScope scope) {
+    return isNext(machine, scope)
+        && follow(machine, verdict -> verdict.allows() && verdict.keepsAvailability(), scope);
+  }
+
   /** Returns false if the Machine is to be deleted. All other Machines are healthy. */
   static boolean plan(
       ControlPlaneMachine machine, Optional<EtcdObservation> etcd, ControlPlaneScope scope) {
-    long upToDate = scope.machines().stream().filter(scope.upToDate()::test).count();
-    if (!isEligible(machine, scope)
-        || !scope.replacementGate().admitsEdit()
-        || machine.deleting()
-        || upToDate >= ControlPlaneSpecs.replicas(scope.object())
+    if (!isNext(machine, scope)
         || etcd.flatMap(
                 known ->
                     EtcdQuorum.blocksRemoving(known, scope.healthyEtcdNodes(), machine.nodeName()))
@@ -85,25 +93,48 @@ public final class InPlaceUpdates {
         || !ScalingChecks.blockers(Optional.empty(), etcd, scope).isEmpty()) {
       return false;
     }
+    return follow(machine, Verdict::allows, scope);
+  }
+
+  private static boolean isNext(ControlPlaneMachine machine, ControlPlaneScope scope) {
+    long upToDate = scope.machines().stream().filter(scope.upToDate()::test).count();
+    return isAskedAbout(machine, scope)
+        && scope.replacementGate().admitsEdit()
+        && !machine.deleting()
+        && upToDate < ControlPlaneSpecs.replicas(scope.object());
+  }
+
+  /** Waits for a verdict, and orders the update if that suffices. Returns false if it does not. */
+  private static boolean follow(
+      ControlPlaneMachine machine, Predicate<Verdict> suffices, ControlPlaneScope scope) {
     Operation question = question(machine, scope);
-    Optional<Verdict> verdict = Verdict.of(question);
-    if (verdict.isEmpty()) {
+    if (Verdict.of(question).isEmpty()) {
       ask(question, machine, scope);
       return true;
     }
-    if (verdict.get().allows()) {
-      // An updater that runs kubeadm reads the new settings from the cluster.
-      KubeadmConfigSync.plan(scope)
-          .ifPresentOrElse(scope.upgradeHolds()::add, () -> order(machine, question.key(), scope));
+    Optional<Verdict> verdict = InPlaceUpdater.takeVerdict(question, scope);
+    if (verdict.isEmpty()) {
+      return true;
     }
-    return verdict.get().allows();
+    if (!suffices.test(verdict.get()) || !isEligible(machine, scope)) {
+      return false;
+    }
+    // An updater that runs kubeadm reads the new settings from the cluster.
+    KubeadmConfigSync.plan(scope)
+        .ifPresentOrElse(scope.upgradeHolds()::add, () -> order(machine, question.key(), scope));
+    return true;
   }
 
+  /** Whether an extension could update the Machine. */
   public static boolean isEligible(ControlPlaneMachine machine, ControlPlaneScope scope) {
+    return isAskedAbout(machine, scope) && !machine.hasAnnotation(YoungerHost.ADOPTED);
+  }
+
+  /** The extension may also forbid the replacement of a Machine that it cannot update. */
+  private static boolean isAskedAbout(ControlPlaneMachine machine, ControlPlaneScope scope) {
     return !scope.declared().test(machine)
         && InPlaceUpdater.exists(scope.snapshot())
         && machine.config().isPresent()
-        && !machine.hasAnnotation(YoungerHost.ADOPTED)
         && !scope.declared().needsNewHost(machine)
         && !machine.hasAnnotation(Labels.DELETE_MACHINE)
         && !machine.hasAnnotation(Labels.REMEDIATE_MACHINE);

@@ -18,6 +18,7 @@ import io.clusterapi.controlplane.planning.machines.UpToDate;
 import io.clusterapi.controlplane.planning.state.ControlPlaneMachine;
 import io.clusterapi.controlplane.planning.state.EtcdObservation;
 import io.clusterapi.controlplane.planning.state.EtcdQuorum;
+import io.clusterapi.loop.plan.InPlaceUpdater;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.planning.Note;
@@ -113,10 +114,26 @@ public final class Scaling {
     if (!blockers.isEmpty()) {
       blockers.forEach(scope::block);
     } else if (up) {
-      scaleUp(etcd, outdated, scope);
-    } else if (!outdated || !InPlaceUpdates.plan(victim.get(), etcd, scope)) {
+      if (!isSurgeNext(scope)
+          || !InPlaceUpdates.planBeforeSurge(chooseVictim(scope.machines(), scope), scope)) {
+        scaleUp(etcd, outdated, scope);
+      }
+    } else if (!outdated
+        || exceedsSurge(scope)
+        || !InPlaceUpdates.plan(victim.get(), etcd, scope)) {
       scaleDown(victim.get(), etcd, scope);
     }
+  }
+
+  /** Whether another Machine would serve only the rollout. No extension holds back any other. */
+  private static boolean isSurgeNext(ControlPlaneScope scope) {
+    return held(scope) == 0
+        && scope.machines().size() >= ControlPlaneSpecs.replicas(scope.object());
+  }
+
+  private static boolean exceedsSurge(ControlPlaneScope scope) {
+    return scope.machines().size()
+        > (long) ControlPlaneSpecs.replicas(scope.object()) + maxSurge(scope.object());
   }
 
   /** Whether a Machine is missing or held, or a rollout needs a surge Machine. */
@@ -236,6 +253,8 @@ public final class Scaling {
                 !upToDate.test(machine)
                     && (!scope.serves(machine)
                         || Conditions.isFalse(scope.health(machine), MachineHealth.ETCD_MEMBER)),
+            // An extension that holds back other Machines must not delay a renewal or a rotation.
+            machine -> InPlaceUpdater.exists(scope.snapshot()) && upToDate.needsNewHost(machine),
             machine -> !upToDate.test(machine),
             machine -> true);
     for (Predicate<ControlPlaneMachine> preference : preferences) {

@@ -11,6 +11,7 @@ import io.clusterapi.controlplane.planning.machines.ConfigsInQuestion;
 import io.clusterapi.controlplane.planning.machines.EtcdMembers;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.loop.plan.InPlaceOrder;
+import io.clusterapi.loop.plan.InPlaceUpdater.Verdict;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.bootstrap.KubeadmConfig;
 import io.clusterapi.model.bootstrap.KubeadmConfigSpec;
@@ -23,11 +24,13 @@ import io.clusterapi.model.rollout.ReplacingFields;
 import io.clusterapi.model.rollout.RolloutAnnotations;
 import io.clusterapi.model.runtime.InPlaceMarks;
 import io.fabric8.kubernetes.api.model.Secret;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -132,9 +135,83 @@ class InPlaceUpdatesTest {
     cluster.play();
   }
 
+  @ParameterizedTest
+  @CsvSource({"1", "3"})
+  void anUpdateThatKeepsAvailabilityNeedsNoSurge(int replicas) {
+    cluster.change(spec -> spec.replicas = replicas);
+    start(1);
+    answerWith(() -> new Verdict("", true, 0));
+    edit("first");
+
+    assertThat(updateAll()).isEqualTo(replicas);
+    assertThat(cluster.machines.keySet()).isEqualTo(before);
+  }
+
   @Test
-  void withoutAnAnswerNoMachineChanges() {
+  void anExpiredPermissionReplacesNoMachine() {
     start(0);
+    answerWith(
+        () -> {
+          cluster.stalled.add(InPlaceUpdates.ASK + ":updater");
+          return new Verdict("the commands differ", false, cluster.table.now.toEpochMilli());
+        });
+    edit("first");
+    cluster.play();
+
+    assertThat(cluster.machines.keySet()).isEqualTo(before);
+    assertThat(cluster.table.operations().values())
+        .anyMatch(one -> one.type().startsWith(InPlaceUpdates.ASK) && one.inFlight());
+  }
+
+  @Test
+  void anExtensionDoesNotHoldBackScaling() {
+    start(0);
+    cluster.stalled.add(InPlaceUpdates.ASK + ":updater");
+    edit("first");
+    for (int replicas : List.of(5, 3)) {
+      cluster.change(spec -> spec.replicas = replicas);
+      cluster.play();
+      assertThat(cluster.machines).hasSize(replicas);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0,0", "0,1", "1,2"})
+  void anExtensionDoesNotHoldBackTheRenewalOfCertificates(int surge, int index) {
+    start(surge);
+    cluster.stalled.add(InPlaceUpdates.ASK + ":updater");
+    edit("first");
+    cluster.change(
+        spec -> {
+          spec.rollout.before = new KubeadmControlPlaneSpec.RolloutBefore();
+          spec.rollout.before.certificatesExpiryDays = 30;
+        });
+    String expiring = List.copyOf(cluster.machines.keySet()).get(index);
+    cluster
+        .machines
+        .get(expiring)
+        .annotations
+        .put(Labels.CERTIFICATES_EXPIRY, cluster.table.now.plus(Duration.ofDays(9)).toString());
+    cluster.publishMachines();
+    cluster.play();
+
+    assertThat(cluster.machines.keySet())
+        .hasSize(3)
+        .doesNotContain(expiring)
+        .filteredOn(before::contains)
+        .hasSize(2);
+  }
+
+  private void answerWith(Supplier<Verdict> verdict) {
+    cluster.handlers.put(
+        InPlaceUpdates.ASK + ":updater",
+        intent -> cluster.table.succeed(intent, verdict.get().toJson(), List.of()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0", "1"})
+  void withoutAnAnswerNoMachineChanges(int surge) {
+    start(surge);
     cluster.stalled.add(InPlaceUpdates.ASK + ":updater");
     edit("first");
     cluster.play();
@@ -237,7 +314,7 @@ joinConfiguration:
       cluster.done.add("updated");
       updates++;
     }
-    assertThat(cluster.controlPlane().getStatus().upToDateReplicas).isEqualTo(3);
+    assertThat(cluster.controlPlane().getStatus().upToDateReplicas).isEqualTo(before.size());
     assertThat(cluster.table.operations().keySet())
         .noneMatch(id -> id.contains(InPlaceUpdates.ASK));
     return updates;

@@ -48,7 +48,8 @@ import java.util.TreeSet;
 /**
  * Changes a step of a rolling update: where an old set would delete a Machine that an extension can
  * update, the Machine moves to the current set. It counts as unavailable until it is updated, so
- * the limits of the rollout hold.
+ * the limits of the rollout hold. If the extension says that it stays available, no Machine is
+ * added, and maxUnavailable Machines are updated at a time, but at least one.
  *
  * <p>The Machine and the replicas of both sets change in one transaction. Upstream's annotations
  * for the handshake between the sets are therefore not needed.
@@ -62,8 +63,33 @@ public final class InPlaceRollout {
    * The request of {@link #ASK}.
    *
    * @param machine one of the old set, for a dry run on its host
+   * @param obstacle why no extension can update the set; null if none is known
    */
-  public record Question(String oldSet, String newSet, String machine) {}
+  public record Question(String oldSet, String newSet, String machine, String obstacle) {}
+
+  /**
+   * The question about an old set.
+   *
+   * @param verdict empty unless the extension has permitted an update or a replacement
+   */
+  private record Inquiry(MachineSet set, Operation question, Optional<Verdict> verdict) {
+    boolean isCovered() {
+      return verdict.filter(Verdict::allows).isPresent();
+    }
+
+    boolean keepsAvailability() {
+      return verdict.filter(Verdict::keepsAvailability).isPresent();
+    }
+
+    boolean isBlocked() {
+      return InPlaceUpdater.isBlocked(question);
+    }
+
+    /** The call fails, or the extension is still deciding. */
+    boolean isDelayed() {
+      return question.isUnderWay() && question.problem().isPresent() && !isBlocked();
+    }
+  }
 
   private final PlanningScope<MachineDeployment, ?> scope;
   private final List<Operation> questions = new ArrayList<>();
@@ -74,21 +100,34 @@ public final class InPlaceRollout {
     this.scope = scope;
   }
 
-  /** Whether an extension is asked about an old set. */
+  /** Whether an extension could update the Machines of an old set. */
   static boolean isEligible(
       MachineDeployment deployment, MachineSet set, ClusterSnapshot snapshot) {
-    MachineSpec old = set.getSpec().template.spec;
-    MachineSpec wanted = deployment.getSpec().template.spec;
+    return isAskedAbout(deployment, set, snapshot) && findObstacle(deployment, set).isEmpty();
+  }
+
+  /** The extension may also forbid the replacement of Machines that it cannot update. */
+  private static boolean isAskedAbout(
+      MachineDeployment deployment, MachineSet set, ClusterSnapshot snapshot) {
     return InPlaceUpdater.exists(snapshot)
         && !Objects.isDeleting(set)
         && !Deployments.isOnDelete(deployment)
         && !Deployments.isOverdue(deployment, set, snapshot.now())
-        && !Deployments.rolloutKey(old).equals(Deployments.rolloutKey(wanted))
-        && areAlike(old.infrastructureRef, wanted.infrastructureRef)
-        && areAlike(old.bootstrap.configRef, wanted.bootstrap.configRef)
-        // No host of a built-in provider changes its zone.
-        && (java.util.Objects.equals(old.failureDomain, wanted.failureDomain)
-            || Providers.isForeign(wanted.infrastructureRef));
+        && !Deployments.rolloutKey(set.getSpec().template.spec)
+            .equals(Deployments.rolloutKey(deployment.getSpec().template.spec));
+  }
+
+  private static Optional<String> findObstacle(MachineDeployment deployment, MachineSet set) {
+    MachineSpec old = set.getSpec().template.spec;
+    MachineSpec wanted = deployment.getSpec().template.spec;
+    if (!areAlike(old.infrastructureRef, wanted.infrastructureRef)
+        || !areAlike(old.bootstrap.configRef, wanted.bootstrap.configRef)) {
+      return Optional.of("the kind of a template changes");
+    }
+    return java.util.Objects.equals(old.failureDomain, wanted.failureDomain)
+            || Providers.isForeign(wanted.infrastructureRef)
+        ? Optional.empty()
+        : Optional.of("an instance cannot change its failure domain");
   }
 
   private static boolean areAlike(
@@ -107,43 +146,89 @@ public final class InPlaceRollout {
 
   /**
    * @param replacing the step as it would be without updates in place
+   * @param unavailable the step's maxUnavailable
    */
-  Scaling revise(Scaling replacing, MachineSet current, List<MachineSet> sets) {
+  Scaling revise(Scaling replacing, MachineSet current, List<MachineSet> sets, int unavailable) {
     MachineDeployment deployment = scope.object();
-    List<MachineSet> covered = new ArrayList<>();
-    for (MachineSet set : sets) {
-      if (isEligible(deployment, set, scope.snapshot())
-          && countMissing(current) > 0
-          && isCovered(set, current)) {
-        covered.add(set);
-      }
-    }
+    List<Inquiry> inquiries =
+        sets.stream()
+            .filter(set -> isAskedAbout(deployment, set, scope.snapshot()))
+            .filter(set -> countMissing(current) > 0)
+            .flatMap(set -> ask(set, current).stream())
+            .toList();
+    List<Inquiry> covered = inquiries.stream().filter(Inquiry::isCovered).toList();
+    List<MachineSet> kept =
+        inquiries.stream().filter(Inquiry::isBlocked).map(Inquiry::set).toList();
     List<String> blocked =
         covered.isEmpty() ? List.of() : PreflightChecks.failing(current, scope.snapshot());
     blocked.forEach(check -> remarks.add(BLOCKED + check));
-    if (!blocked.isEmpty() || questions.stream().anyMatch(asked -> asked.problem().isPresent())) {
+    Optional<Scaling> step =
+        kept.isEmpty() ? Optional.of(replacing) : planWithout(kept, current, sets, unavailable);
+    if (!blocked.isEmpty() || step.isEmpty() || inquiries.stream().anyMatch(Inquiry::isDelayed)) {
       // A Machine that the rollout has taken must not come back with its old template.
       return sets.stream().mapToInt(InPlaceRollout::replicas).sum()
               < Deployments.replicas(deployment)
           ? new DeploymentHold(deployment, Optional.of(current), sets, scope.snapshot()).plan(true)
           : RolloutPlanner.planPaused(deployment, sets);
     }
-    Scaling revised = new Scaling(new LinkedHashMap<>(), new LinkedHashMap<>());
-    if (questions.stream().anyMatch(asked -> Verdict.of(asked).isEmpty())) {
-      return revised;
+    if (inquiries.stream().anyMatch(one -> one.verdict().isEmpty() && !one.isBlocked())) {
+      return Scaling.NONE;
     }
-    if (!replacing.replicas().isEmpty()) {
+    if (!step.get().replicas().isEmpty()) {
       // The condition loses its remark with the last old Machine, so an event keeps it.
-      remarks.forEach(remark -> scope.because(new Note(MachineReason.NotUpdatedInPlace, remark)));
+      inquiries.stream()
+          .filter(one -> !one.isBlocked())
+          .flatMap(one -> InPlaceUpdater.describe(one.question()).stream())
+          .distinct()
+          .forEach(remark -> scope.because(new Note(MachineReason.NotUpdatedInPlace, remark)));
     }
-    if (covered.isEmpty()) {
-      return replacing;
+    return covered.isEmpty() ? step.get() : update(covered, step.get(), current, sets, unavailable);
+  }
+
+  /**
+   * The step of a deployment that consists only of the other sets, so that these get the whole
+   * surge. Empty if none of them can roll out.
+   */
+  private Optional<Scaling> planWithout(
+      List<MachineSet> kept, MachineSet current, List<MachineSet> sets, int unavailable) {
+    MachineDeployment rest = Mapper.copy(scope.object(), MachineDeployment.class);
+    int staying = kept.stream().mapToInt(InPlaceRollout::replicas).sum();
+    int serving =
+        kept.stream()
+            .mapToInt(set -> machinesOf(set).staying().count(MachineTraits::isAvailable))
+            .sum();
+    rest.getSpec().replicas = Deployments.replicas(scope.object()) - staying;
+    List<MachineSet> others =
+        sets.stream().filter(set -> kept.stream().noneMatch(one -> one == set)).toList();
+    if (rest.getSpec().replicas < Math.max(1, replicas(current))
+        || others.stream().noneMatch(set -> set != current && replicas(set) > 0)) {
+      return Optional.empty();
     }
-    revised.replicas().putAll(replacing.replicas());
-    revised.notes().putAll(replacing.notes());
-    int gained = countNewHosts(replacing, current, sets);
-    for (MachineSet set : covered) {
-      gained += shrink(set, current, countMissing(current) - gained, revised);
+    int limit = unavailable - Math.max(0, staying - serving);
+    return Optional.of(
+        RolloutPlanner.plan(rest, current, others, Machines.of(scope.snapshot()), limit));
+  }
+
+  private Scaling update(
+      List<Inquiry> covered,
+      Scaling replacing,
+      MachineSet current,
+      List<MachineSet> sets,
+      int unavailable) {
+    Scaling revised =
+        new Scaling(
+            new LinkedHashMap<>(replacing.replicas()), new LinkedHashMap<>(replacing.notes()));
+    boolean needsSpare = covered.stream().noneMatch(Inquiry::keepsAvailability);
+    int gained = countNewHosts(replacing, current, sets, needsSpare);
+    int finished =
+        machinesOf(current).staying().count(one -> one.isAvailable() && !isUnfinished(one));
+    int slots = Math.max(1, unavailable) - Math.max(0, replicas(current) - finished);
+    for (Inquiry one : covered) {
+      int allowed =
+          one.keepsAvailability()
+              ? Math.min(replicas(one.set()), Math.max(0, slots - gained))
+              : -change(one.set(), replacing);
+      gained += shrink(one, current, allowed, countMissing(current) - gained, revised);
     }
     resize(current, gained, revised);
     return revised;
@@ -170,10 +255,12 @@ public final class InPlaceRollout {
     InPlaceUpdater.forgetOthers(scope, ASK, questions);
     findRollingOut(scope.object())
         .ifPresent(
-            condition ->
-                remarks.forEach(
-                    remark ->
-                        condition.setMessage((condition.getMessage() + "\n* " + remark).strip())));
+            condition -> {
+              InPlaceUpdater.showReason(condition, questions);
+              remarks.forEach(
+                  remark ->
+                      condition.setMessage((condition.getMessage() + "\n* " + remark).strip()));
+            });
   }
 
   private static Optional<Condition> findRollingOut(MachineDeployment deployment) {
@@ -181,21 +268,28 @@ public final class InPlaceRollout {
         .flatMap(status -> Conditions.get(status.conditions, "RollingOut"));
   }
 
-  private boolean isCovered(MachineSet set, MachineSet current) {
+  /** Empty for a set without running Machines. */
+  private Optional<Inquiry> ask(MachineSet set, MachineSet current) {
     Machines running = machinesOf(set).staying().where(MachineTraits::hasNode);
-    // Nobody knows the specs from which an adopted host would be updated.
-    if (running.isEmpty()
-        || running.list().stream()
-            .anyMatch(one -> Objects.annotations(one).containsKey(YoungerHost.ADOPTED))) {
-      return false;
+    if (running.isEmpty()) {
+      return Optional.empty();
     }
-    Operation question =
-        InPlaceUpdater.call(scope, ASK, set.getMetadata().getUid(), current.getMetadata().getUid());
+    Optional<String> obstacle =
+        running.any(one -> one.annotations().containsKey(YoungerHost.ADOPTED))
+            ? Optional.of(InPlaceUpdater.ADOPTED)
+            : findObstacle(scope.object(), set);
+    String target = current.getMetadata().getUid() + obstacle.orElse("");
+    Operation question = InPlaceUpdater.call(scope, ASK, set.getMetadata().getUid(), target);
     questions.add(question);
     InPlaceUpdater.describe(question).ifPresent(remarks::add);
     if (question.state().isEmpty()) {
       question.begin(
-          Mapper.valueToTree(new Question(name(set), name(current), running.firstNames(1).get(0)))
+          Mapper.valueToTree(
+                  new Question(
+                      name(set),
+                      name(current),
+                      running.firstNames(1).get(0),
+                      obstacle.orElse(null)))
               .toString(),
           Note.of(
               MachineReason.RollingOut,
@@ -210,11 +304,15 @@ public final class InPlaceRollout {
       question.forget();
       scope.wakeAfter(Duration.ofSeconds(1));
     }
-    return Verdict.of(question).filter(Verdict::allows).isPresent();
+    Optional<Verdict> verdict =
+        InPlaceUpdater.takeVerdict(question, scope)
+            .map(given -> obstacle.map(Verdict::new).orElse(given));
+    return Optional.of(new Inquiry(set, question, verdict));
   }
 
   /** Missing Machines are created. Of the surge only one is, and only if nothing else can go on. */
-  private int countNewHosts(Scaling replacing, MachineSet current, List<MachineSet> sets) {
+  private int countNewHosts(
+      Scaling replacing, MachineSet current, List<MachineSet> sets, boolean needsSpare) {
     int total =
         sets.stream()
             .mapToInt(
@@ -232,16 +330,16 @@ public final class InPlaceRollout {
                             || machinesOf(set).any(MachineTraits::updating));
     return Math.min(
         change(current, replacing),
-        Math.max(Deployments.replicas(scope.object()) - total, busy ? 0 : 1));
+        Math.max(Deployments.replicas(scope.object()) - total, needsSpare && !busy ? 1 : 0));
   }
 
   /**
    * Returns the number of moved Machines. Unavailable Machines leave first, as the step expects.
    */
-  private int shrink(MachineSet set, MachineSet current, int room, Scaling scaling) {
+  private int shrink(Inquiry covered, MachineSet current, int allowed, int room, Scaling scaling) {
+    MachineSet set = covered.set();
     String order = set.getSpec().deletion == null ? null : set.getSpec().deletion.order;
     Machines live = machinesOf(set).staying();
-    int allowed = -change(set, scaling);
     int lost = Math.min(allowed, Math.max(0, replicas(set) - live.count()));
     List<Machine> leaving =
         allowed == lost
@@ -262,7 +360,7 @@ public final class InPlaceRollout {
                         + " unhealthy or has no Node")));
         lost++;
       } else if (moved < room && !MachineUpdate.isUnderWay(machine)) {
-        move(machine, set, current);
+        move(machine, set, current, covered.keepsAvailability());
         moved++;
       }
     }
@@ -270,7 +368,7 @@ public final class InPlaceRollout {
     return moved;
   }
 
-  private void move(Machine machine, MachineSet from, MachineSet to) {
+  private void move(Machine machine, MachineSet from, MachineSet to, boolean keepsAvailability) {
     Machine next = Mapper.copy(machine, Machine.class);
     next.getMetadata()
         .getOwnerReferences()
@@ -283,6 +381,7 @@ public final class InPlaceRollout {
         scope.snapshot().memory(from, SetMemory.class).orElse(SetMemory.NOTHING).handedDown();
     InPlaceChanges.of(to, SetMachines.machine(to, 0), before).applyTo(next);
     Objects.setAnnotation(next, InPlaceMarks.IN_PROGRESS, "");
+    Objects.setAnnotation(next, InPlaceMarks.KEEPS_AVAILABILITY, keepsAvailability ? "" : null);
     handingOver.add(name(from));
     scope.effect(
         new Effect.Update(

@@ -206,7 +206,7 @@ public final class MachineDeploymentController implements Controller<MachineDepl
               deployment, current.get(), sets, Machines.of(scope.snapshot()), unavailable);
     }
     if (!paused && !gate.isStopped() && !gate.isHeld()) {
-      scaling = inPlace.revise(scaling, current.get(), sets);
+      scaling = inPlace.revise(scaling, current.get(), sets, unavailable);
     }
     scaling.notes().values().forEach(scope::because);
     for (MachineSet set : sets) {

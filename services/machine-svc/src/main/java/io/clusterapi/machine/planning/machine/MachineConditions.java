@@ -252,7 +252,8 @@ public final class MachineConditions {
           MachineReason.Updating.name(),
           Phrases.OTHER_KUBELET + running + ", " + wanted + " required");
     }
-    return Conditions.of("UpToDate", true, MachineReason.UpToDate.name(), "");
+    return Conditions.of(
+        "UpToDate", true, MachineReason.UpToDate.name(), MachineUpdate.describeResidue(machine));
   }
 
   private static Condition readyCondition(
@@ -266,6 +267,9 @@ public final class MachineConditions {
                 "InfrastructureReady",
                 "NodeHealthy",
                 "HealthCheckSucceeded"));
+    if (MachineUpdate.isUnderWay(machine) && !MachineUpdate.isDisruptive(machine)) {
+      types.remove("Updating");
+    }
     Set<String> negative = new HashSet<>(Set.of("Deleting", "Updating"));
     if (machine.getSpec().readinessGates != null) {
       for (MachineReadinessGate gate : machine.getSpec().readinessGates) {

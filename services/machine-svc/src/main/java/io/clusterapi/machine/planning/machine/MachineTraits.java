@@ -7,6 +7,7 @@ import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.conditions.Fault;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineStatus;
+import io.clusterapi.model.runtime.InPlaceMarks;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -81,7 +82,9 @@ public record MachineTraits(
 
   /** The conditions of a Machine may be a round behind the start of its update. */
   public boolean countsAs(String condition) {
-    return !updating && Conditions.isTrue(conditions, condition);
+    boolean excluded =
+        updating && (condition.equals("UpToDate") || InPlaceMarks.isDisrupted(annotations));
+    return !excluded && Conditions.isTrue(conditions, condition);
   }
 
   public boolean isAvailable() {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.events.BootstrapDesired;
 import io.clusterapi.loop.plan.InPlaceOrder;
 import io.clusterapi.loop.plan.InPlaceUpdater;
+import io.clusterapi.loop.plan.InPlaceUpdater.Completion;
 import io.clusterapi.loop.plan.Operation;
 import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.machine.planning.state.Labels;
@@ -61,6 +62,19 @@ public final class MachineUpdate {
 
   public static boolean isUnderWay(Machine machine) {
     return InPlaceMarks.isUpdating(Objects.annotations(machine));
+  }
+
+  /** Whether the Machine counts as unavailable because of its update. */
+  public static boolean isDisruptive(Machine machine) {
+    return InPlaceMarks.isDisrupted(Objects.annotations(machine));
+  }
+
+  /** The message of the condition UpToDate while it is true. */
+  static String describeResidue(Machine machine) {
+    return Objects.annotations(machine).containsKey(InPlaceMarks.DIRTY)
+        ? "The last in-place update ended with CompletedButDirty, so the instance may differ from"
+            + " its spec"
+        : "";
   }
 
   /** Plans the next step, and returns the condition Updating. */
@@ -180,6 +194,12 @@ public final class MachineUpdate {
     Operation step = InPlaceUpdater.call(scope, UPDATE);
     if (ensureDone(step, subject(scope), "calling the hook UpdateMachine")) {
       Objects.setAnnotation(scope.object(), InPlaceMarks.IN_PROGRESS, null);
+      boolean dirty =
+          step.state()
+              .flatMap(OperationState::result)
+              .filter(result -> InPlaceUpdater.read(result, Completion.class).dirty())
+              .isPresent();
+      Objects.setAnnotation(scope.object(), InPlaceMarks.DIRTY, dirty ? "" : null);
       scope.because(
           new Note(
               MachineReason.InPlaceUpdating, "the extension has finished updating the Machine"));
@@ -191,6 +211,7 @@ public final class MachineUpdate {
     Operation step = scope.operation(FINISH);
     if (ensureDone(step, subject(scope), "removing the annotations of the in-place update")) {
       setHookPending(scope.object(), false);
+      Objects.setAnnotation(scope.object(), InPlaceMarks.KEEPS_AVAILABILITY, null);
       scope.because(new Note(MachineReason.InPlaceUpdated, "the in-place update is complete"));
     }
     return step;
@@ -228,6 +249,10 @@ public final class MachineUpdate {
             .filter(text -> !text.isEmpty())
             .map(text -> ": " + text)
             .orElse("");
+    String blocked = MachineReason.InPlaceUpdateBlocked.name();
+    if (last.filter(problem -> problem.reason().equals(blocked)).isPresent()) {
+      return Conditions.of("Updating", true, blocked, "In-place update is blocked" + detail);
+    }
     return last.filter(problem -> !problem.reason().equals(running)).isPresent()
         ? Conditions.of(
             "Updating",

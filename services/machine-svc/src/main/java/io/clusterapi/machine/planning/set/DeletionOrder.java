@@ -96,7 +96,7 @@ public final class DeletionOrder {
 
   public static boolean isAvailable(Machine machine) {
     return machine.getStatus() != null
-        && !MachineUpdate.isUnderWay(machine)
+        && !MachineUpdate.isDisruptive(machine)
         && Conditions.isTrue(MachineConditions.conditions(machine), "Available");
   }
 

@@ -36,6 +36,7 @@ public enum MachineReason implements Reason {
   Updating,
   NotUpdating,
   InPlaceUpdating,
+  InPlaceUpdateBlocked,
   InPlaceUpdateFailed,
   InPlaceUpdated,
   NotUpdatedInPlace,

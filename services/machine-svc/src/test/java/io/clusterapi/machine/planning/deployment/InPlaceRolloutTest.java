@@ -7,7 +7,9 @@ import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.DeletionStage;
 import io.clusterapi.events.Meta;
 import io.clusterapi.loop.plan.InPlaceOrder;
+import io.clusterapi.loop.plan.InPlaceUpdater;
 import io.clusterapi.loop.plan.InPlaceUpdater.Verdict;
+import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.loop.testing.Samples;
 import io.clusterapi.machine.planning.World;
 import io.clusterapi.machine.planning.machine.MachineUpdate;
@@ -25,6 +27,7 @@ import io.clusterapi.model.rollout.RolloutAnnotations;
 import io.clusterapi.model.runtime.InPlaceMarks;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -101,14 +104,13 @@ class InPlaceRolloutTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"no updater", "old level", "rollout.after", "zone"})
+  @CsvSource({"no updater", "old level", "rollout.after"})
   void someChangesReplaceWithoutAQuestion(String cause) {
     start(2, World.rolling(1, 1));
     world.cluster.advance(Duration.ofMinutes(1));
     switch (cause) {
       case "no updater" -> world.cluster(null, DeletionStage.NONE, true);
       case "old level" -> world.cluster.setLevel(1);
-      case "zone" -> change(spec -> spec.template.spec.failureDomain = "b");
       default -> change(spec -> spec.rollout.after = world.cluster.now().toString());
     }
     edit("second");
@@ -116,6 +118,150 @@ class InPlaceRolloutTest {
 
     assertThat(uids()).hasSize(2).doesNotContainAnyElementsOf(before);
     assertThat(world.story).noneMatch(line -> line.contains("update"));
+  }
+
+  @Test
+  void aChangeOfZoneReplacesTheMachinesOnlyIfTheExtensionAllowsIt() {
+    start(2, World.rolling(1, 1));
+    world.stalled.add(InPlaceRollout.ASK);
+    change(spec -> spec.template.spec.failureDomain = "b");
+    world.settle();
+    assertThat(uids()).isEqualTo(before);
+
+    world.cluster.succeed(operationOf(world.deployment()), world.verdict);
+    world.settle();
+    assertThat(uids()).hasSize(2).doesNotContainAnyElementsOf(before);
+    assertThat(world.story).noneMatch(line -> line.contains(MachineUpdate.PREPARE));
+  }
+
+  @ParameterizedTest
+  @CsvSource({InPlaceUpdater.DECIDING, InPlaceUpdater.BLOCKED})
+  void anExtensionHoldsTheRolloutButNotScaling(String reason) {
+    start(3, World.rolling(1, 1));
+    world.stalled.add(InPlaceRollout.ASK);
+    edit("second");
+    world.settle();
+    world.cluster.stumble(operationOf(world.deployment()), reason, "a backup runs");
+    world.settle();
+    assertThat(uids()).isEqualTo(before);
+    assertThat(Conditions.reason(world.deployment().getStatus().conditions, "RollingOut"))
+        .isEqualTo(reason);
+    assertThat(rollingOut()).contains("a backup runs");
+
+    for (int replicas : List.of(4, 2)) {
+      change(spec -> spec.replicas = replicas);
+      world.settle();
+      assertThat(world.available()).isEqualTo(replicas);
+    }
+  }
+
+  @Test
+  void aBlockedSetDoesNotHoldTheOthers() {
+    start(4, World.rolling(1, 1));
+    world.stalled.add(MachineUpdate.UPDATE);
+    edit("second");
+    world.settle();
+    String moved = updating().getMetadata().getUid();
+    world.stalled.add(InPlaceRollout.ASK);
+    edit("third");
+    world.settle();
+    world.cluster.succeed(operationOf(updating()), "{}");
+    String oldest =
+        world.sets().stream()
+            .filter(set -> set.getSpec().replicas == 3)
+            .map(set -> set.getMetadata().getName())
+            .findFirst()
+            .orElseThrow();
+    for (OperationState question :
+        world.cluster.operations(world.deployment().getMetadata().getUid())) {
+      if (question.type().startsWith(InPlaceRollout.ASK)) {
+        String request = question.intent().request();
+        if (InPlaceUpdater.read(request, InPlaceRollout.Question.class).oldSet().equals(oldest)) {
+          world.cluster.stumble(question.id(), InPlaceUpdater.BLOCKED, "local disks");
+        } else {
+          world.cluster.succeed(question.id(), new Verdict("spec.users differs").toJson());
+        }
+      }
+    }
+    play(1, Integer.MAX_VALUE, 3, 5);
+
+    assertThat(uids()).hasSize(4).doesNotContain(moved).filteredOn(before::contains).hasSize(3);
+    assertThat(world.deployment().getStatus().upToDateReplicas).isEqualTo(1);
+  }
+
+  @Test
+  void anExpiredPermissionIsRenewedBeforeTheNextStep() {
+    start(3, World.rolling(1, 1));
+    world.verdict =
+        new Verdict("", false, world.cluster.now().plus(InPlaceUpdater.VALIDITY).toEpochMilli())
+            .toJson();
+    world.stalled.add(MachineUpdate.UPDATE);
+    edit("second");
+    world.settle();
+    world.cluster.advance(InPlaceUpdater.VALIDITY);
+    world.stalled.add(InPlaceRollout.ASK);
+    world.cluster.succeed(operationOf(updating()), "{}");
+    world.settle();
+
+    assertThat(world.machines()).noneMatch(MachineUpdate::isUnderWay);
+    assertThat(world.story).filteredOn(line -> line.contains(InPlaceRollout.ASK)).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1,1,0,1", "4,3,0,1", "5,1,2,2", "30,1,10,10"})
+  void anUpdateThatKeepsAvailabilityNeedsNoSpareMachine(
+      int replicas, int surge, int unavailable, int atOnce) {
+    start(replicas, World.rolling(surge, unavailable));
+    world.verdict = new Verdict("", true, 0).toJson();
+    edit("second");
+    Set<Long> updating = new HashSet<>();
+    world.settle(
+        new Random(replicas),
+        () -> {
+          assertThat(world.available()).isEqualTo(replicas);
+          assertThat(uids()).isEqualTo(before);
+          updating.add(world.machines().stream().filter(MachineUpdate::isUnderWay).count());
+        });
+
+    assertDone(replicas, "second");
+    assertThat(Collections.max(updating)).isEqualTo(atOnce);
+    assertThat(world.machines())
+        .noneMatch(one -> Objects.annotations(one).containsKey(InPlaceMarks.KEEPS_AVAILABILITY));
+  }
+
+  @Test
+  void anUpdateThatBreaksItsPromiseOfAvailabilityStopsAtOneMachine() {
+    start(3, World.rolling(1, 0));
+    world.verdict = new Verdict("", true, 0).toJson();
+    world.stalled.add(MachineUpdate.UPDATE);
+    edit("second");
+    world.settle();
+    world.nodeReady(updating().getMetadata().getName(), false);
+    world.cluster.succeed(operationOf(updating()), "{}");
+    world.settle();
+
+    assertThat(world.machines()).hasSize(3).noneMatch(MachineUpdate::isUnderWay);
+    assertThat(world.available()).isEqualTo(2);
+  }
+
+  @Test
+  void aMachineIsDirtyUntilAnUpdateCompletesCleanly() {
+    start(1, World.rolling(1, 1));
+    world.stalled.add(MachineUpdate.UPDATE);
+    for (boolean dirty : List.of(true, false)) {
+      edit("dirty-" + dirty);
+      world.settle();
+      world.cluster.stumble(operationOf(updating()), "InPlaceUpdateBlocked", "not at night");
+      world.settle();
+      assertThat(Conditions.reason(updating().getStatus().conditions, "Updating"))
+          .isEqualTo("InPlaceUpdateBlocked");
+      world.cluster.succeed(operationOf(updating()), "{\"dirty\":%s}".formatted(dirty));
+      world.settle();
+
+      assertDone(1, "dirty-" + dirty);
+      assertThat(Objects.annotations(world.machines().get(0)).containsKey(InPlaceMarks.DIRTY))
+          .isEqualTo(dirty);
+    }
   }
 
   @Test
