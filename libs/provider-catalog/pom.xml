@@ -29,5 +29,13 @@
           <mainClass>io.clusterapi.model.schema.generation.WriteCustomResourceDefinitions</mainClass>
           <arguments><argument>${project.basedir}/../../deploy/kubernetes/crds</argument></arguments>
         </configuration></execution></executions></plugin></plugins></build></profile>
+    <!-- mvn -q -pl libs/provider-catalog -am test-compile -Dupstream.crds=DIRECTORY -->
+    <profile><id>upstream-crds</id><activation><property><name>upstream.crds</name></property></activation>
+      <build><plugins><plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId>
+        <executions><execution><id>upstream-crds</id><phase>test-compile</phase><goals><goal>java</goal></goals><configuration>
+          <mainClass>io.clusterapi.model.upstream.CrdComparison</mainClass>
+          <classpathScope>test</classpathScope>
+          <arguments><argument>${project.basedir}/../..</argument><argument>${upstream.crds}</argument></arguments>
+        </configuration></execution></executions></plugin></plugins></build></profile>
   </profiles>
 </project>
