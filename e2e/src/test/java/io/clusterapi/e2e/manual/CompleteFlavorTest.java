@@ -58,10 +58,10 @@ class CompleteFlavorTest {
   @CsvSource({
     "aws, v1.36.1, /image/tag, v1.36.1",
     "aws, v1.35.7, /image/tag, v1.35.2",
-    "aws, v1.40.0, /image/tag, v1.36.1",
-    "vsphere, v1.37.3, /daemonset/tag, v1.36.0",
+    "aws, v1.40.0, /image/tag, v1.37.0",
+    "vsphere, v1.37.3, /daemonset/tag, v1.37.0",
     "vsphere, v1.27.3, /daemonset/tag, v1.28.0",
-    "azure, v1.37.2, /cloudNodeManager/imageTag, v1.36.0",
+    "azure, v1.37.2, /cloudNodeManager/imageTag, v1.37.0",
     "vsphere, v1.32.9, /daemonset/tag, v1.32.2"
   })
   void theCloudControllerFollowsTheMinorVersion(

@@ -16,6 +16,7 @@ public record CoreDnsVersion(int major, int minor, int patch)
   /** The tag that kubeadm installs, by the first minor version of Kubernetes that has it. */
   private static final List<Map.Entry<Integer, String>> OF_KUBERNETES =
       List.of(
+          Map.entry(38, "v1.14.7"),
           Map.entry(37, "v1.14.6"),
           Map.entry(36, "v1.14.2"),
           Map.entry(35, "v1.13.1"),

@@ -34,8 +34,9 @@ public final class Survey {
 
   /**
    * @param owner the name of the owner of the Node's Machine; empty without one
+   * @param runtime such as {@code containerd://2.1.4}
    */
-  public record Kubelet(String node, String version, String owner) {}
+  public record Kubelet(String node, String version, String owner, String runtime) {}
 
   private final ApiConnection api;
   private final EtcdTunnels apiServers;
@@ -78,8 +79,9 @@ public final class Survey {
             "/api/v1/nodes?",
             "metadata.name",
             "status.nodeInfo.kubeletVersion",
-            "metadata.annotations.cluster.x-k8s.io/owner-name")
-        .map(item -> new Kubelet(item.get(0), item.get(1), item.get(2)))
+            "metadata.annotations.cluster.x-k8s.io/owner-name",
+            "status.nodeInfo.containerRuntimeVersion")
+        .map(item -> new Kubelet(item.get(0), item.get(1), item.get(2), item.get(3)))
         .toList();
   }
 

@@ -86,7 +86,7 @@ class SurveyTest {
   void aListIsReadPageByPage() {
     String page =
         """
-        {"metadata":{"continue":"%s"},"items":[{"status":{"images":[{"names":[]}],"nodeInfo":{"kubeletVersion":"v1.30.1"}},
+        {"metadata":{"continue":"%s"},"items":[{"status":{"images":[{"names":[]}],"nodeInfo":{"kubeletVersion":"v1.30.1","containerRuntimeVersion":"containerd://1.7.27"}},
          "metadata":{"name":"%s","annotations":{"cluster.x-k8s.io/owner-name":"md"}}}]}
         """;
     Survey survey =
@@ -101,7 +101,8 @@ class SurveyTest {
 
     assertThat(survey.listKubelets())
         .containsExactly(
-            new Survey.Kubelet("a", "v1.30.1", "md"), new Survey.Kubelet("b", "v1.30.1", "md"));
+            new Survey.Kubelet("a", "v1.30.1", "md", "containerd://1.7.27"),
+            new Survey.Kubelet("b", "v1.30.1", "md", "containerd://1.7.27"));
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.clusterapi.cluster.operation;
 
 import io.clusterapi.cluster.planning.preflight.Budgets;
+import io.clusterapi.cluster.planning.preflight.ContainerRuntimes;
 import io.clusterapi.cluster.planning.preflight.PreflightOutcome;
 import io.clusterapi.cluster.planning.preflight.PreflightRequest;
 import io.clusterapi.cluster.planning.preflight.RemovedApis;
@@ -54,7 +55,12 @@ final class WorkloadPreflight {
     attempt(UpgradeRisk.BUDGETS, () -> Budgets.judge(survey.listBudgets()));
     attempt(
         UpgradeRisk.SKEW,
-        () -> Skew.judge(cluster, service, request.running(), steps, survey.listKubelets()));
+        () ->
+            Stream.of(
+                    Skew.judge(cluster, service, request.running(), steps, survey.listKubelets()),
+                    ContainerRuntimes.judge(request.target(), survey.listKubelets()))
+                .flatMap(List::stream)
+                .toList());
     attempt(UpgradeRisk.APIS, () -> checkApis(rolling, quietPeriod, now));
     return new PreflightOutcome(findings, counts);
   }

@@ -36,6 +36,7 @@ public final class ClusterObjects {
   // The CoreDNS version kubeadm installs, from the minor version on.
   private static final List<Map.Entry<Integer, String>> COREDNS =
       List.of(
+          Map.entry(38, "v1.14.7"),
           Map.entry(37, "v1.14.6"),
           Map.entry(36, "v1.14.2"),
           Map.entry(35, "v1.13.1"),

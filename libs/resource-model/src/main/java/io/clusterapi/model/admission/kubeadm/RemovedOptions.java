@@ -9,8 +9,8 @@ import org.semver4j.Semver;
 
 /**
  * Finds flags and feature gates in a kubeadm configuration that a Kubernetes version has removed. A
- * component does not start with such an option. The sources are the changelogs of Kubernetes 1.33
- * and 1.37, and of etcd 3.7.
+ * component does not start with such an option. The sources are the changelogs of Kubernetes 1.33,
+ * 1.37 and 1.38 (up to beta.0), and of etcd 3.7.
  */
 public final class RemovedOptions {
   private static final Set<String> KUBELET_FLAGS_1_37 =
@@ -51,6 +51,21 @@ public final class RemovedOptions {
           "WorkloadAwarePreemption");
   private static final List<String> KUBEADM_GATES_1_37 =
       List.of("NodeLocalCRISocket", "PublicKeysECDSA");
+  private static final Set<String> COMPONENT_GATES_1_38 =
+      Set.of(
+          "AggregatedDiscoveryRemoveBetaType",
+          "AllowOverwriteTerminationGracePeriodSeconds",
+          "CRDValidationRatcheting",
+          "CustomResourceFieldSelectors",
+          "DynamicResourceAllocation",
+          "ExecProbeTimeout",
+          "KubeletTracing",
+          "MatchLabelKeysInPodAffinity",
+          "PodSchedulingReadiness",
+          "SeparateTaintEvictionController",
+          "ServiceAccountTokenPodNodeInfo",
+          "SystemdWatchdog",
+          "WindowsHostNetwork");
 
   private static final Component API_SERVER =
       new Component("the API server", "clusterConfiguration.apiServer.extraArgs", false);
@@ -65,6 +80,8 @@ public final class RemovedOptions {
       new Component("the kubelet", "initConfiguration.nodeRegistration.kubeletExtraArgs", true);
   private static final Component JOIN_KUBELET =
       new Component("the kubelet", "joinConfiguration.nodeRegistration.kubeletExtraArgs", false);
+  private static final List<Component> WITH_GATES =
+      List.of(API_SERVER, CONTROLLER_MANAGER, SCHEDULER, INIT_KUBELET, JOIN_KUBELET);
 
   /**
    * One use of a removed option. It omits the value, which may be a password.
@@ -103,6 +120,9 @@ public final class RemovedOptions {
     if (minor >= 37) {
       search.findRemovedIn37();
     }
+    if (minor >= 38) {
+      WITH_GATES.forEach(component -> search.findGates(component, 38, COMPONENT_GATES_1_38));
+    }
     return search.uses;
   }
 
@@ -114,10 +134,7 @@ public final class RemovedOptions {
     if (etcd.isEmpty() || minor(etcd) >= 7) {
       findFlags(ETCD, 37, flag -> flag.startsWith("experimental-"));
     }
-    for (Component component :
-        List.of(API_SERVER, CONTROLLER_MANAGER, SCHEDULER, INIT_KUBELET, JOIN_KUBELET)) {
-      findGates(component, 37, COMPONENT_GATES_1_37);
-    }
+    WITH_GATES.forEach(component -> findGates(component, 37, COMPONENT_GATES_1_37));
     Component kubeadm = new Component("kubeadm", "clusterConfiguration.featureGates", true);
     KUBEADM_GATES_1_37.stream()
         .filter(at(kubeadm.field())::has)

@@ -95,6 +95,39 @@ class FindingsTest {
     assertThat(text(KubeadmOptions.judge(plane, "v1.37.0"))).matches(expected);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "apiServer, DynamicResourceAllocation",
+    "controllerManager, SeparateTaintEvictionController",
+    "scheduler, PodSchedulingReadiness"
+  })
+  void kubernetes138RemovesFurtherFeatureGates(String component, String gate) {
+    plane
+        .withObject("/spec/kubeadmConfigSpec/clusterConfiguration")
+        .set(component, yaml("extraArgs: [{name: feature-gates, value: %s=true}]".formatted(gate)));
+
+    assertThat(KubeadmOptions.judge(plane, "v1.37.3")).isEmpty();
+    assertThat(text(KubeadmOptions.judge(plane, "v1.38.0")))
+        .startsWith("Failed")
+        .contains(gate, "v1.38");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "v1.38.0, containerd://1.7.27, Warning skew: Node b.* 1 of 2 Nodes.*1.7.27.*",
+    "v1.37.3, containerd://1.7.27, ''",
+    "v1.38.0, containerd://2.0.0, ''",
+    "v1.38.0, cri-o://1.37.1, ''"
+  })
+  void containerd1WarnsFromKubernetes138(String target, String runtime, String expected) {
+    List<Survey.Kubelet> kubelets =
+        List.of(
+            new Survey.Kubelet("a", "v1.37.0", "cp", "containerd://2.1.4"),
+            new Survey.Kubelet("b", "v1.37.0", "md", runtime));
+
+    assertThat(text(ContainerRuntimes.judge(target, kubelets))).matches(expected);
+  }
+
   @Test
   void anApiOnlyWarnsAfterAnHourWithoutARequestOrAWatch() {
     assertThat(apis(0, api(32, 1, false))).startsWith("Failed");
@@ -141,7 +174,7 @@ class FindingsTest {
                     Optional.empty(),
                     OLD,
                     steps,
-                    List.of(new Survey.Kubelet("n", kubelet, owner)))))
+                    List.of(new Survey.Kubelet("n", kubelet, owner, "")))))
         .contains(result);
   }
 
@@ -155,7 +188,7 @@ class FindingsTest {
                     ManagedService.of("AzureASOManagedControlPlane"),
                     running,
                     List.of(step(NEW, true)),
-                    List.of(new Survey.Kubelet("n", kubelet, "")))))
+                    List.of(new Survey.Kubelet("n", kubelet, "", "")))))
         .contains(result);
   }
 
