@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.InputText;
 import io.clusterapi.clusterctl.command.options.Terminal;
+import io.clusterapi.clusterctl.generate.PolicyNotes;
 import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.ProviderDescriptor;
 import io.clusterapi.model.ProviderPolicy;
@@ -92,8 +93,10 @@ final class GeneratePolicy implements Runnable {
           (addons ? descriptor.policy() : descriptor.addonPolicy()).orElseThrow(),
           objects);
     } else {
-      terminal.data().println(policy.write(chosen, objects));
-      policy.notes(chosen).forEach(note -> terminal.err().println("note: " + note));
+      String document = policy.write(chosen, objects);
+      terminal.data().println(document);
+      Stream.concat(policy.notes(chosen).stream(), PolicyNotes.list(document).stream())
+          .forEach(note -> terminal.err().println("note: " + note));
       if (!addons && !descriptor.addonRights(objects).isEmpty()) {
         terminal
             .err()

@@ -94,6 +94,49 @@ class GeneratePolicyTest extends CommandTest {
         .contains("Microsoft.Network/virtualNetworks/subnets/join/action")
         .doesNotContain("Microsoft.Compute/virtualMachineScaleSets/write");
     assertThat(print("-i azure")).contains("/subscriptions/${AZURE_SUBSCRIPTION_ID}");
+    assertThat(err.toString()).contains("${AZURE_SUBSCRIPTION_ID}. Replace it");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"subscriptionID, 4711", "location, 815"})
+  void aTopologyHasItsSubscriptionInAVariable(String variable, String subscription)
+      throws IOException {
+    write(
+        "class.yaml",
+        "AzureClusterTemplate",
+        "{}",
+        "ClusterClass",
+        "{variables: [{name: subscriptionID, schema: {openAPIV3Schema: {default: '815'}}}]}",
+        "Cluster",
+        "{topology: {variables: [{name: %s, value: '4711'}]}}".formatted(variable));
+
+    assertThat(Mapper.json().readTree(print("-f class.yaml")).path("AssignableScopes"))
+        .map(JsonNode::asText)
+        .containsExactly("/subscriptions/" + subscription);
+    assertThat(err.toString()).doesNotContain("Replace it");
+  }
+
+  @Test
+  void aPolicyThatIsTooLongForIamGetsANote() {
+    print("-i aws");
+    assertThat(err.toString()).doesNotContain("at most 6144");
+
+    print(
+        "-i aws --features " + String.join(",", print("-i aws --list-features").lines().toList()));
+    assertThat(err.toString()).contains("at most 6144");
+  }
+
+  @Test
+  void theAddonsCanNeitherDeleteNorTagTheVolumesOfOthers() throws IOException {
+    assertThat(Mapper.json().readTree(print("-i aws --addons")).path("Statement"))
+        .map(statement -> statement.toString().replace("\"", ""))
+        .filteredOn(statement -> statement.matches(".*ec2:(DeleteVolume|CreateTags).*"))
+        .containsExactlyInAnyOrder(
+            "{Effect:Allow,Action:ec2:CreateTags,Resource:arn:*:ec2:*:*:security-group/*}",
+            "{Effect:Allow,Action:ec2:CreateTags,Resource:arn:*:ec2:*:*:volume/*,"
+                + "Condition:{StringEquals:{ec2:CreateAction:CreateVolume}}}",
+            "{Effect:Allow,Action:ec2:DeleteVolume,Resource:arn:*:ec2:*:*:volume/*,"
+                + "Condition:{StringEquals:{ec2:ResourceTag/ebs.csi.aws.com/cluster:true}}}");
   }
 
   @Test

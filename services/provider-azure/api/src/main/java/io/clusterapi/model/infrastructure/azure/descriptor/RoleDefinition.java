@@ -7,10 +7,14 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.model.ProviderPolicy;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Writes a custom role, as {@code az role definition create} takes it. */
 public final class RoleDefinition {
   private static final String DATA = "data";
+
+  /** A field of a cluster, and a variable of the built-in ClusterClasses. */
+  private static final String SUBSCRIPTION = "subscriptionID";
 
   private RoleDefinition() {}
 
@@ -56,9 +60,7 @@ public final class RoleDefinition {
     dataActions(rights).forEach(action -> role.withArrayProperty("DataActions").add(action));
     ArrayNode scopes = role.putArray("AssignableScopes");
     objects.stream()
-        .filter(
-            object -> object.path("kind").asText().matches("Azure(Cluster|ManagedControlPlane).*"))
-        .map(cluster -> cluster.path("spec").findPath("subscriptionID").asText(""))
+        .flatMap(object -> findSubscriptions(object, objects))
         .filter(subscription -> !subscription.isEmpty())
         .distinct()
         .forEach(subscription -> scopes.add("/subscriptions/" + subscription));
@@ -66,5 +68,27 @@ public final class RoleDefinition {
       scopes.add("/subscriptions/${AZURE_SUBSCRIPTION_ID}");
     }
     return ProviderPolicy.print(role);
+  }
+
+  private static Stream<String> findSubscriptions(JsonNode object, List<? extends JsonNode> all) {
+    if (object.path("kind").asText().matches("Azure(Cluster|ManagedControlPlane).*")) {
+      return Stream.of(object.path("spec").findPath(SUBSCRIPTION).asText(""));
+    }
+    if (!object.path("spec").has("topology")) {
+      return Stream.empty();
+    }
+    Stream<JsonNode> defaults =
+        all.stream()
+            .flatMap(other -> findVariable(other.at("/spec/variables")))
+            .map(variable -> variable.at("/schema/openAPIV3Schema/default"));
+    return Stream.concat(
+            findVariable(object.at("/spec/topology/variables")).map(own -> own.path("value")),
+            defaults)
+        .limit(1)
+        .map(value -> value.asText(""));
+  }
+
+  private static Stream<JsonNode> findVariable(JsonNode variables) {
+    return variables.valueStream().filter(one -> one.path("name").asText().equals(SUBSCRIPTION));
   }
 }
