@@ -6,6 +6,7 @@ import io.clusterapi.model.pinned.VersionWarnings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Compares a generated manifest with the pinned facts. */
 public final class ManifestWarnings {
@@ -30,6 +31,19 @@ public final class ManifestWarnings {
           "new Azure subscriptions cannot use %s; for a new cluster, set AZURE_CONTROL_PLANE_MACHINE_TYPE and AZURE_NODE_MACHINE_TYPE to %s"
               .formatted(restricted, PinnedFacts.value("azure.size")));
     }
+    if (lacksHostAliases(objects)) {
+      warnings.add(
+          "kube-vip cannot start on Kubernetes v1.29 to v1.31, whose kubelet ignores hostAliases until the cloud controller manager runs; set KUBERNETES_VERSION to v1.32 or later");
+    }
     return warnings;
+  }
+
+  private static boolean lacksHostAliases(List<ObjectNode> objects) {
+    String text = objects.toString();
+    return objects.stream()
+            .flatMap(object -> Stream.of("/spec/version", "/spec/topology/version").map(object::at))
+            .anyMatch(version -> version.asText().matches("v1\\.(29|30|31)\\..*"))
+        && Stream.of("kube-vip", "hostAliases", "\"cloud-provider\"").allMatch(text::contains)
+        && !text.contains("mountPath: /etc/hosts");
   }
 }

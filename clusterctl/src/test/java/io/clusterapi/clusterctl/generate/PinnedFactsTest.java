@@ -102,6 +102,24 @@ class PinnedFactsTest {
   }
 
   @ParameterizedTest
+  @CsvSource({
+    "vsphere, complete, v1.31.0, 1",
+    "vsphere, complete-topology, v1.31.9, 1",
+    "vsphere, complete, v1.32.0, 0",
+    "vsphere, '', v1.31.0, 0",
+    "aws, complete, v1.31.0, 0"
+  })
+  void aVersionOnWhichKubeVipCannotStartGetsAWarning(
+      String cloud, String flavor, String version, int count) {
+    assertThat(
+            ManifestWarnings.list(
+                CompleteTopologyTest.generate(
+                    cloud, flavor, Map.of("KUBERNETES_VERSION", version))))
+        .hasSize(count)
+        .allMatch(text -> text.contains("v1.32 or later"));
+  }
+
+  @ParameterizedTest
   @CsvSource({"complete, 1", "topology, 1", "aks, 1", "aks-topology, 1", "complete-topology, 0"})
   void theRestrictedAzureSizeGetsAWarning(String flavor, int count) {
     assertThat(

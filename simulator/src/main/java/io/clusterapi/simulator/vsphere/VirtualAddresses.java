@@ -15,6 +15,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Addresses that machines give themselves with kube-vip. vSphere has no load balancer: a machine
@@ -28,6 +31,8 @@ final class VirtualAddresses implements Endpoints {
   private static final String MANIFESTS = "/etc/kubernetes/manifests/";
   private static final String KUBEADM = "/run/kubeadm/";
   private static final String BALANCED = "127.76.";
+  private static final Pattern EXTERNAL_PROVIDER =
+      Pattern.compile("cloud-provider\\W+(value\\W+)?external");
 
   private record Announced(String manifest, Optional<Address> address) {}
 
@@ -76,12 +81,30 @@ final class VirtualAddresses implements Endpoints {
           last = new Announced(manifest, read(manifest));
           known.put(machine.id(), last);
         }
-        if (last.address().filter(asked::equals).isPresent()) {
+        if (last.address().filter(asked::equals).isPresent()
+            && findsApiServer(manifest, machine.kubernetesVersion(), () -> readKubeadm(machine))) {
           return true;
         }
       }
     }
     return false;
+  }
+
+  private static String readKubeadm(Machine machine) {
+    return machine.files().list(KUBEADM).stream()
+        .flatMap(path -> machine.files().readText(path).stream())
+        .collect(Collectors.joining("\n"));
+  }
+
+  /**
+   * From v1.29 to v1.31, a kubelet that awaits an external cloud provider gives Pods no host
+   * aliases. kube-vip then needs a hosts file of its own.
+   */
+  static boolean findsApiServer(String manifest, String version, Supplier<String> kubeadm) {
+    return !version.matches("v?1\\.(29|30|31)\\..*")
+        || !manifest.contains("hostAliases")
+        || manifest.contains("/etc/hosts")
+        || !EXTERNAL_PROVIDER.matcher(kubeadm.get()).find();
   }
 
   /** kube-vip takes {@code address}, or else the older {@code vip_address}. */
