@@ -25,7 +25,7 @@ jobs:
         deploy/release/set-version "${GITHUB_REF_NAME#v}"
         git diff --exit-code --stat
     - run: deploy/release/build
-    - uses: actions/upload-artifact@v5
+    - uses: actions/upload-artifact@v6
       with:
         name: release
         path: target/release
@@ -41,7 +41,7 @@ jobs:
     permissions:
       contents: write
     steps:
-    - uses: actions/download-artifact@v6
+    - uses: actions/download-artifact@v7
       with:
         name: release
     - run: sha256sum --check SHA256SUMS
