@@ -83,8 +83,9 @@
     <awssdk.signin.version>2.40.2</awssdk.signin.version>
     <!-- Nor does autoscaling. This is the nearest version that does. -->
     <awssdk.autoscaling.version>2.41.28</awssdk.autoscaling.version>
-    <!-- Nor do eks and servicequotas. -->
+    <!-- Nor do eks, freetier and servicequotas. -->
     <awssdk.eks.version>2.40.2</awssdk.eks.version>
+    <awssdk.freetier.version>2.40.2</awssdk.freetier.version>
     <awssdk.servicequotas.version>2.40.2</awssdk.servicequotas.version>
     <!-- AWS's service models, by which the simulator checks requests in tests. -->
     <aws-models.version>1.12.797</aws-models.version>
@@ -219,6 +220,7 @@
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>signin</artifactId><version>${awssdk.signin.version}</version></dependency>
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>autoscaling</artifactId><version>${awssdk.autoscaling.version}</version></dependency>
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>eks</artifactId><version>${awssdk.eks.version}</version></dependency>
+      <dependency><groupId>software.amazon.awssdk</groupId><artifactId>freetier</artifactId><version>${awssdk.freetier.version}</version></dependency>
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>servicequotas</artifactId><version>${awssdk.servicequotas.version}</version></dependency>
       <dependency><groupId>com.amazonaws</groupId><artifactId>aws-java-sdk-models</artifactId><version>${aws-models.version}</version></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-certificates</artifactId><version>${project.version}</version></dependency>

@@ -18,6 +18,7 @@
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>eks</artifactId></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>iam</artifactId></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>servicequotas</artifactId></dependency>
+    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>freetier</artifactId></dependency>
     <!-- Not called from here: the default credentials chain needs them for the profiles of "aws sso login" and "aws login". -->
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>sso</artifactId></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>ssooidc</artifactId></dependency>

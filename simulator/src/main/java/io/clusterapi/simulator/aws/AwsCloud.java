@@ -77,6 +77,7 @@ public final class AwsCloud implements SimulatedCloud {
   private final Actions eks = new Actions();
   private final Actions iam = new Actions();
   private final Actions serviceQuotas = new Actions();
+  private final Actions freeTier = new Actions();
   private final EksClusters clusters;
   private final EksUpdates updates;
   private final EksNodes nodes;
@@ -105,7 +106,7 @@ public final class AwsCloud implements SimulatedCloud {
     endpoints = new AwsEndpoints(world);
 
     new Vpcs(quotas).addTo(ec2);
-    new AccountLimits(quotas, faults).addTo(ec2, iam, serviceQuotas);
+    new AccountLimits(quotas, faults).addTo(ec2, iam, serviceQuotas, freeTier);
     new Subnets(quotas).addTo(ec2);
     new InternetGateways(quotas).addTo(ec2);
     new EgressGateways().addTo(ec2);
@@ -144,7 +145,7 @@ public final class AwsCloud implements SimulatedCloud {
     new ParameterStore().addTo(parameters);
     new Buckets().addTo(storage);
     new SecurityTokens().addTo(tokens);
-    new Iam().addTo(iam);
+    new Iam(faults).addTo(iam);
     EksHosting hosting = new EksHosting(world, registry);
     updates = new EksUpdates(later, settings, nodes::updated);
     updates.addTo(eks);
@@ -173,6 +174,7 @@ public final class AwsCloud implements SimulatedCloud {
       case "eks" -> eks;
       case "iam" -> iam;
       case "servicequotas" -> serviceQuotas;
+      case "freetier" -> freeTier;
       default ->
           throw new AwsError(
               "InvalidAction", "The service " + service + " is not part of the simulated cloud");

@@ -45,7 +45,7 @@ enum Wire {
       case "iam" -> IAM;
       case "eks" -> EKS;
       case "s3" -> S3;
-      case "secretsmanager", "ssm", "servicequotas" -> JSON;
+      case "secretsmanager", "ssm", "servicequotas", "freetier" -> JSON;
       default -> EC2;
     };
   }

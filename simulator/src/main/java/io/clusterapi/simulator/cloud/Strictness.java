@@ -19,6 +19,23 @@ public interface Strictness {
     }
   }
 
+  /** Ways in which an AWS account differs from one that is ready for clusters. */
+  enum Trait {
+    /** Only the instance types of the Free Tier can be launched. */
+    FREE_PLAN,
+    /** AWS Support has not enabled load balancers. */
+    NO_LOAD_BALANCERS,
+    /**
+     * clusterawsadm ran without a configuration. The control plane's role has the provider's
+     * permissions, and the roles of EKS node groups and Fargate are missing.
+     */
+    DEFAULT_IAM_STACK
+  }
+
+  default boolean has(Trait trait) {
+    return false;
+  }
+
   /** Whether lists have short and empty pages. */
   default boolean cutsPages() {
     return false;
@@ -53,6 +70,11 @@ public interface Strictness {
   /** The rights as Azure lists them to the caller; {@code *} stands for any text. */
   default Collection<String> listRights() {
     return List.of("*");
+  }
+
+  /** Whether IAM shows the caller an action on the resource with this ARN. */
+  default boolean allowsOn(String action, String arn) {
+    return allows(action);
   }
 
   /** Whether vCenter shows the caller a privilege on the objects of a type. */

@@ -13,6 +13,7 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.model.check.CheckReport;
 import io.clusterapi.model.check.CheckRequest;
 import io.clusterapi.model.check.Finding;
+import io.clusterapi.model.check.Warnings;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.ManifestInvalid;
 import io.clusterapi.model.manifest.ManifestObject;
@@ -123,10 +124,14 @@ public final class Check implements Callable<Integer> {
     List<Finding> unknown = having(findings, Finding.Result.UNKNOWN);
     List<String> lines =
         passed.stream()
+            .filter(finding -> !Warnings.isWarning(finding))
             .map(finding -> heading(finding, Ansi.GREEN) + finding.found())
             .distinct()
             .toList();
     lines.forEach(terminal.out()::println);
+    passed.stream()
+        .filter(Warnings::isWarning)
+        .forEach(finding -> printWhole(finding, Ansi.YELLOW));
     failed.forEach(finding -> printWhole(finding, Ansi.RED));
     unknown.forEach(finding -> printWhole(finding, Ansi.YELLOW));
     terminal
@@ -150,7 +155,8 @@ public final class Check implements Callable<Integer> {
   }
 
   private String heading(Finding finding, Ansi color) {
-    return color.paint("%-9s".formatted(finding.result().word()), terminal.color())
+    String word = Warnings.isWarning(finding) ? "warning" : finding.result().word();
+    return color.paint("%-9s".formatted(word), terminal.color())
         + "%-14s ".formatted(finding.subject());
   }
 

@@ -2,6 +2,7 @@ package io.clusterapi.aws.cloud;
 
 import io.clusterapi.aws.cloud.balancer.BalancerSubnetDriver;
 import io.clusterapi.aws.cloud.balancer.FreeNameDriver;
+import io.clusterapi.aws.cloud.client.AccountPlans;
 import io.clusterapi.aws.cloud.client.AwsCalls;
 import io.clusterapi.aws.cloud.client.AwsClients;
 import io.clusterapi.aws.cloud.eks.EksNameDriver;
@@ -16,31 +17,29 @@ import io.clusterapi.aws.planning.AddonRights;
 import io.clusterapi.aws.planning.AwsCheck;
 import io.clusterapi.aws.planning.AwsQuotas;
 import io.clusterapi.aws.planning.Params;
+import io.clusterapi.aws.planning.iam.NodeRoleCheck;
 import io.clusterapi.aws.planning.offering.InstanceTypeCheck;
 import io.clusterapi.provider.check.CloudReader;
 import io.clusterapi.provider.check.OptionalRead;
 import io.clusterapi.provider.check.ResourceSearch;
 import io.clusterapi.provider.check.planning.Query;
 import io.clusterapi.provider.driver.CloudException;
-import io.clusterapi.provider.driver.LimitedCalls;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.limit.RateLimiter;
 import io.clusterapi.provider.part.Account;
 import io.smallrye.mutiny.Uni;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import software.amazon.awssdk.services.iam.model.ContextEntry;
-import software.amazon.awssdk.services.iam.model.GetInstanceProfileResponse;
 
 /** Answers the questions of one check. */
 public final class AwsReader implements CloudReader {
   private final AwsClients clients;
   private final AwsCalls calls;
+  private final AccountPlans plans;
   private final EksNamesakes namesakes;
 
   /**
@@ -49,6 +48,7 @@ public final class AwsReader implements CloudReader {
   public AwsReader(AwsClients clients, RateLimiter limiter, EksNamesakes namesakes) {
     this.clients = clients;
     this.calls = new AwsCalls(clients, limiter);
+    this.plans = new AccountPlans(clients, limiter);
     this.namesakes = namesakes;
   }
 
@@ -74,8 +74,9 @@ public final class AwsReader implements CloudReader {
     if (query instanceof AwsCheck.Caller) {
       return calls.callerArn(account);
     }
+    IamReader iam = new IamReader(calls, account);
     if (query instanceof AwsCheck.Denied denied) {
-      return calls.callerArn(account).flatMap(caller -> denied(account, caller, denied.actions()));
+      return iam.deniedToCaller(denied.actions());
     }
     if (query instanceof AwsCheck.MissingImage wanted) {
       Params.Image image = wanted.image();
@@ -123,19 +124,19 @@ public final class AwsReader implements CloudReader {
       return new InstanceSearch(calls).zones(account, subnets);
     }
     if (query instanceof AwsCheck.HasProfile profile) {
-      return findProfile(account, profile.name()).map(Objects::nonNull);
+      return iam.hasProfile(profile.name());
     }
     if (query instanceof AddonRights.Denied wanted) {
-      return findProfile(account, wanted.profile())
-          .flatMap(
-              found ->
-                  found == null || found.instanceProfile().roles().isEmpty()
-                      ? Uni.createFrom().item(Set.copyOf(wanted.actions()))
-                      : denied(
-                              account,
-                              found.instanceProfile().roles().get(0).arn(),
-                              wanted.actions())
-                          .map(Map::keySet));
+      return iam.deniedToProfile(wanted);
+    }
+    if (query instanceof NodeRoleCheck.Terminator role) {
+      return OptionalRead.orElse(iam.findTerminator(role), Optional.empty());
+    }
+    if (query instanceof NodeRoleCheck.Unpassable role) {
+      return OptionalRead.orElse(iam.findUnpassable(role.profile()), Optional.empty());
+    }
+    if (query instanceof InstanceTypeCheck.FreePlanTypes) {
+      return OptionalRead.orElse(freePlanTypes(account), Optional.empty());
     }
     QuotaReader quotas = new QuotaReader(calls, account);
     if (query instanceof AwsQuotas.CpusLeft wanted) {
@@ -166,50 +167,30 @@ public final class AwsReader implements CloudReader {
                                 one -> one.location(), Collectors.toCollection(TreeSet::new)))));
   }
 
-  /** The item is null if IAM has no such profile. */
-  private Uni<GetInstanceProfileResponse> findProfile(Account account, String name) {
-    return LimitedCalls.absentIfUnknown(
-        calls.iam(
-            account,
-            AwsCalls.READ,
-            "GetInstanceProfile " + name,
-            iam -> iam.getInstanceProfile(r -> r.instanceProfileName(name))));
+  private Uni<Optional<Set<String>>> freePlanTypes(Account account) {
+    return plans
+        .isFree(account)
+        .flatMap(
+            free ->
+                free
+                    ? eligibleTypes(account).map(Optional::of)
+                    : Uni.createFrom().item(Optional.<Set<String>>empty()));
   }
 
-  /** IAM simulates a role, but not a session of it. */
-  private Uni<Map<String, Boolean>> denied(Account account, String caller, List<String> actions) {
-    String principal =
-        caller.replaceFirst(":sts::(\\d+):assumed-role/([^/]+)/.*", ":iam::$1:role/$2");
+  private Uni<Set<String>> eligibleTypes(Account account) {
     return calls
-        .iam(
+        .ec2(
             account,
             AwsCalls.READ,
-            "SimulatePrincipalPolicy",
-            iam ->
-                iam.simulatePrincipalPolicy(
-                    r ->
-                        r.policySourceArn(principal)
-                            .actionNames(actions)
-                            .contextEntries(
-                                ContextEntry.builder()
-                                    .contextKeyName("aws:RequestedRegion")
-                                    .contextKeyType("string")
-                                    .contextKeyValues(account.scope())
-                                    .build())))
+            "DescribeInstanceTypes of the Free Tier",
+            ec2 ->
+                ec2.describeInstanceTypes(
+                    r -> r.filters(AwsCalls.filter("free-tier-eligible", "true"))))
         .map(
             answer ->
-                answer.evaluationResults().stream()
-                    .filter(one -> !one.evalDecisionAsString().equals("allowed"))
-                    .collect(
-                        Collectors.toMap(
-                            one -> one.evalActionName(),
-                            one ->
-                                one.missingContextValues().isEmpty()
-                                    && (one.organizationsDecisionDetail() == null
-                                        || !Boolean.FALSE.equals(
-                                            one.organizationsDecisionDetail()
-                                                .allowedByOrganizations())),
-                            Boolean::logicalAnd)));
+                answer.instanceTypes().stream()
+                    .map(type -> type.instanceTypeAsString())
+                    .collect(Collectors.toSet()));
   }
 
   @Override

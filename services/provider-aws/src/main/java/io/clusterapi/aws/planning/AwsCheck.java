@@ -1,6 +1,7 @@
 package io.clusterapi.aws.planning;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.aws.planning.iam.NodeRoleCheck;
 import io.clusterapi.aws.planning.offering.InstanceTypeCheck;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.Mapper;
@@ -24,6 +25,7 @@ import io.clusterapi.provider.part.PartOutcome;
 import io.clusterapi.provider.part.PartSpec;
 import io.clusterapi.provider.part.Parts;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -123,7 +125,11 @@ public final class AwsCheck implements CheckRules {
   @Override
   public List<Probe<?>> addonRights(
       List<Sketch> machines, List<ProviderPolicy.Right> needed, List<ObjectNode> objects) {
-    return AddonRights.probes(machines, List.copyOf(ProviderPolicy.actions(needed)));
+    List<ProviderPolicy.Right> unlimited =
+        needed.stream()
+            .filter(right -> right.resource().equals("*") && right.condition().isEmpty())
+            .toList();
+    return AddonRights.probes(machines, List.copyOf(ProviderPolicy.actions(unlimited)));
   }
 
   private static AWSCluster network(Site cluster) {
@@ -248,6 +254,7 @@ public final class AwsCheck implements CheckRules {
       for (Hosts hosts : hosts(sketch)) {
         if (isGiven(hosts.type())) {
           probes.add(type(hosts, site, cluster));
+          probes.add(InstanceTypeCheck.inPlan(hosts.type(), hosts.typeField(), site));
         }
         if (isGiven(hosts.key())) {
           boolean own =
@@ -269,6 +276,7 @@ public final class AwsCheck implements CheckRules {
     }
     machines.forEach(sketch -> placement(sketch.site(), cluster).ifPresent(probes::add));
     machines.forEach(sketch -> probes.addAll(profiles(sketch)));
+    probes.addAll(nodeRoles(machines));
     machines.forEach(sketch -> probes.addAll(mixedTypes(sketch)));
     probes.addAll(AwsQuotas.probes(cluster, machines));
     return probes;
@@ -340,23 +348,51 @@ public final class AwsCheck implements CheckRules {
                 .formatted(String.join(", ", lacking), found));
   }
 
+  /** A role that several groups share is checked once. */
+  private static List<Probe<?>> nodeRoles(List<Sketch> machines) {
+    Set<String> profiles = new HashSet<>();
+    Set<String> roles = new HashSet<>();
+    List<Probe<?>> probes = new ArrayList<>();
+    for (Sketch sketch : machines) {
+      Site site = sketch.site();
+      profileNames(sketch)
+          .filter(profiles::add)
+          .forEach(name -> probes.addAll(NodeRoleCheck.ofProfile(name, profileField(site), site)));
+      sketch
+          .all(EksKinds.ROLE, EksParams.Role.class)
+          .map(EksParams.Role::name)
+          .filter(roles::add)
+          .forEach(name -> probes.add(NodeRoleCheck.ofRole(name, site)));
+    }
+    return probes;
+  }
+
+  private static String profileField(Site site) {
+    return site.object() instanceof AWSMachine
+        ? "spec.iamInstanceProfile"
+        : "spec.awsLaunchTemplate.iamInstanceProfile";
+  }
+
   /** A profile is given by its name or by its ARN. */
-  private static List<Probe<Boolean>> profiles(Sketch sketch) {
-    Site site = sketch.site();
-    Question question =
-        site.question(
-            Subjects.ROLE,
-            site.object() instanceof AWSMachine
-                ? "spec.iamInstanceProfile"
-                : "spec.awsLaunchTemplate.iamInstanceProfile",
-            "Create it, for example with clusterawsadm, or use another instance profile");
+  private static Stream<String> profileNames(Sketch sketch) {
     return Stream.concat(
             sketch.all(PartKinds.INSTANCE, Params.Instance.class).map(Params.Instance::profile),
             sketch
                 .all(PartKinds.LAUNCH_TEMPLATE, PoolParams.LaunchTemplate.class)
                 .map(one -> one.settings().profile()))
         .filter(AwsCheck::isGiven)
-        .map(profile -> profile.replaceFirst(".*/", ""))
+        .map(profile -> profile.replaceFirst(".*/", ""));
+  }
+
+  private static List<Probe<Boolean>> profiles(Sketch sketch) {
+    Site site = sketch.site();
+    Question question =
+        site.question(
+            Subjects.ROLE,
+            profileField(site),
+            "Create it, for example with clusterawsadm and examples/clusterawsadm.yaml, or use"
+                + " another instance profile");
+    return profileNames(sketch)
         .map(
             name ->
                 Probe.exists(

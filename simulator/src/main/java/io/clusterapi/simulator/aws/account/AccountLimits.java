@@ -11,14 +11,33 @@ import io.clusterapi.simulator.aws.call.Call;
 import io.clusterapi.simulator.aws.call.Quotas;
 import io.clusterapi.simulator.aws.call.ResourceType;
 import io.clusterapi.simulator.cloud.Faults;
+import io.clusterapi.simulator.cloud.Strictness;
+import io.clusterapi.simulator.cloud.Strictness.Trait;
 import java.util.List;
+import java.util.Set;
 
 /** Tells a caller its quotas and its rights. */
 public record AccountLimits(Quotas quotas, Faults faults) {
-  public void addTo(Actions ec2, Actions iam, Actions serviceQuotas) {
+  /** Actions of the provider that no policy for nodes has. */
+  private static final Set<String> ONLY_OF_PROVIDER =
+      Set.of(
+          "ec2:RunInstances",
+          "ec2:TerminateInstances",
+          "ec2:DeleteVpc",
+          "eks:DeleteCluster",
+          "eks:CreateAccessEntry");
+
+  public void addTo(Actions ec2, Actions iam, Actions serviceQuotas, Actions freeTier) {
+    freeTier.read("GetAccountPlanState", this::plan);
     serviceQuotas.read("GetServiceQuota", this::quota);
     ec2.read("DescribeAccountAttributes", call -> attributes());
     iam.read("SimulatePrincipalPolicy", this::simulate);
+  }
+
+  private ObjectNode plan(Call call) {
+    String type = faults.strictness().has(Trait.FREE_PLAN) ? "FREE" : "PAID";
+    return object(
+        "accountId", call.account(), "accountPlanType", type, "accountPlanStatus", "ACTIVE");
   }
 
   private ObjectNode attributes() {
@@ -50,9 +69,9 @@ public record AccountLimits(Quotas quotas, Faults faults) {
   }
 
   private ObjectNode simulate(Call call) {
-    if (!call.parameters()
-        .require("PolicySourceArn")
-        .matches("arn:[^:]+:iam::\\d+:(user|group|role)/.+")) {
+    String principal = call.parameters().require("PolicySourceArn");
+    String resource = call.parameters().get("ResourceArns.member.1", "*");
+    if (!principal.matches("arn:[^:]+:iam::\\d+:(user|group|role)/.+")) {
       throw new AwsError("InvalidInput", "Invalid Entity Arn");
     }
     List<ObjectNode> results =
@@ -63,10 +82,16 @@ public record AccountLimits(Quotas quotas, Faults faults) {
                         "EvalActionName",
                         action,
                         "EvalResourceName",
-                        "*",
+                        resource,
                         "EvalDecision",
-                        faults.strictness().allows(action) ? "allowed" : "implicitDeny"))
+                        allows(principal, action, resource) ? "allowed" : "implicitDeny"))
             .toList();
     return object("EvaluationResults", arrayOf(results), "IsTruncated", false);
+  }
+
+  private boolean allows(String principal, String action, String resource) {
+    Strictness account = faults.strictness();
+    return account.allowsOn(action, resource)
+        && !(ONLY_OF_PROVIDER.contains(action) && Iam.isLimitedToNodes(principal, account));
   }
 }

@@ -11,7 +11,10 @@ import io.clusterapi.simulator.aws.call.Inventory;
 import io.clusterapi.simulator.aws.call.Records;
 import io.clusterapi.simulator.aws.call.ResourceType;
 import io.clusterapi.simulator.aws.call.Tags;
+import io.clusterapi.simulator.cloud.Faults;
 import io.clusterapi.simulator.cloud.Resource;
+import io.clusterapi.simulator.cloud.Strictness;
+import io.clusterapi.simulator.cloud.Strictness.Trait;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -29,6 +32,12 @@ public final class Iam {
               "eks-fargate")
           .map(name -> name + SUFFIX)
           .toList();
+
+  private final Faults faults;
+
+  public Iam(Faults faults) {
+    this.faults = faults;
+  }
 
   public void addTo(Actions actions) {
     new IamRoles().addTo(actions);
@@ -60,7 +69,22 @@ public final class Iam {
         "Role",
         IamRoles.find(call, call.parameters().require("RoleName"))
             .map(Resource::shown)
-            .orElseGet(() -> role(call, require(call, "RoleName", ROLES))));
+            .orElseGet(() -> role(call, require(call, "RoleName", existingRoles()))));
+  }
+
+  private List<String> existingRoles() {
+    boolean all = !faults.strictness().has(Trait.DEFAULT_IAM_STACK);
+    return ROLES.stream()
+        .filter(name -> all || !name.matches("eks-(nodegroup|fargate)\\..*"))
+        .toList();
+  }
+
+  /** Whether a principal is a node role that lacks the provider's permissions. */
+  static boolean isLimitedToNodes(String arn, Strictness account) {
+    String name = arn.replaceFirst(".*/", "");
+    return name.equals("nodes" + SUFFIX)
+        || name.equals("eks-nodegroup" + SUFFIX)
+        || (name.equals("control-plane" + SUFFIX) && !account.has(Trait.DEFAULT_IAM_STACK));
   }
 
   private static String require(Call call, String parameter, List<String> known) {

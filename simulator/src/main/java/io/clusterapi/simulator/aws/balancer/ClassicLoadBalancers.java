@@ -93,6 +93,7 @@ public final class ClassicLoadBalancers {
           "DuplicateLoadBalancerName",
           "A load balancer named '" + name + "' exists, with different settings");
     }
+    quotas.checkLoadBalancersEnabled();
     quotas.check(
         ResourceType.CLASSIC_LOAD_BALANCER,
         () -> call.list(ResourceType.CLASSIC_LOAD_BALANCER).size(),

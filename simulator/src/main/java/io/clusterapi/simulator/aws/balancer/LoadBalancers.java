@@ -87,6 +87,7 @@ public final class LoadBalancers {
           "DuplicateLoadBalancerName",
           "A load balancer with the same name '" + name + "' exists, but with different settings");
     }
+    quotas.checkLoadBalancersEnabled();
     quotas.check(
         ResourceType.LOAD_BALANCER,
         () -> call.list(ResourceType.LOAD_BALANCER).size(),

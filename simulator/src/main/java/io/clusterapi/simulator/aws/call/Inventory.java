@@ -80,6 +80,8 @@ public final class Inventory {
     for (int i = 1; i < sizes.length; i++) {
       add(new InstanceType("g4dn." + sizes[i], "x86_64", 2 << i, (8 << i) * 1024));
     }
+    add(new InstanceType("c7i-flex.large", "x86_64", 2, 4096));
+    add(new InstanceType("m7i-flex.large", "x86_64", 2, 8192));
     for (String family : List.of("t3", "t3a", "t4g")) {
       String architecture = family.endsWith("g") ? "arm64" : "x86_64";
       add(new InstanceType(family + ".micro", architecture, 2, 1024));
@@ -124,6 +126,10 @@ public final class Inventory {
     return TYPES;
   }
 
+  public static boolean isInFreeTier(InstanceType type) {
+    return type.name().matches("(t3|t4g)\\.(micro|small)|[cm]7i-flex\\.large");
+  }
+
   /** Whether a machine of this size can encrypt its memory against its host. */
   public static boolean hasMemoryEncryption(InstanceType type) {
     return type.name().startsWith("m6a.");
@@ -135,6 +141,8 @@ public final class Inventory {
         type.name(),
         "currentGeneration",
         true,
+        "freeTierEligible",
+        isInFreeTier(type),
         "bareMetal",
         false,
         "hypervisor",

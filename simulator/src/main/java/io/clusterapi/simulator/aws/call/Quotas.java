@@ -1,6 +1,7 @@
 package io.clusterapi.simulator.aws.call;
 
 import io.clusterapi.simulator.cloud.Faults;
+import io.clusterapi.simulator.cloud.Strictness.Trait;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
@@ -20,6 +21,22 @@ public final class Quotas {
   public int limit(ResourceType type) {
     int configured = limits.getOrDefault(type.type(), Integer.MAX_VALUE);
     return Math.min(configured, faults.quota(type.type()).orElse(Integer.MAX_VALUE));
+  }
+
+  /** Refuses a type that the account's plan excludes. */
+  public void checkPlan(Inventory.InstanceType type) {
+    if (faults.strictness().has(Trait.FREE_PLAN) && !Inventory.isInFreeTier(type)) {
+      throw new AwsError(
+          "InvalidParameterCombination",
+          "The specified instance type is not eligible for Free Tier.");
+    }
+  }
+
+  public void checkLoadBalancersEnabled() {
+    if (faults.strictness().has(Trait.NO_LOAD_BALANCERS)) {
+      throw new AwsError(
+          "OperationNotPermitted", "This AWS account does not support creating load balancers.");
+    }
   }
 
   /**

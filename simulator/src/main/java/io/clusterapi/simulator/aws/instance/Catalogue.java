@@ -57,6 +57,8 @@ public final class Catalogue {
       Filters.of(
           "instance-type",
           "instanceType",
+          "free-tier-eligible",
+          "freeTierEligible",
           "current-generation",
           "currentGeneration",
           "processor-info.supported-architecture",

@@ -74,6 +74,7 @@ public final class InstanceLaunch {
     Inventory.Image image =
         Inventory.image(call.region(), imageId).orElseThrow(() -> Catalogue.noImage(imageId));
     Inventory.InstanceType type = type(parameters.get("InstanceType", "m5.large"));
+    quotas.checkPlan(type);
     if (!type.architecture().equals(image.architecture())) {
       throw AwsError.invalid(
           "The architecture '"

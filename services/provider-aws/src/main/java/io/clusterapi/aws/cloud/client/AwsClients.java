@@ -25,6 +25,7 @@ import software.amazon.awssdk.services.ec2.Ec2AsyncClient;
 import software.amazon.awssdk.services.eks.EksAsyncClient;
 import software.amazon.awssdk.services.elasticloadbalancing.ElasticLoadBalancingAsyncClient;
 import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2AsyncClient;
+import software.amazon.awssdk.services.freetier.FreeTierAsyncClient;
 import software.amazon.awssdk.services.iam.IamAsyncClient;
 import software.amazon.awssdk.services.s3.S3AsyncClient;
 import software.amazon.awssdk.services.secretsmanager.SecretsManagerAsyncClient;
@@ -49,6 +50,7 @@ public final class AwsClients implements AutoCloseable {
   private final Map<Account, EksAsyncClient> eks = new ConcurrentHashMap<>();
   private final Map<Account, IamAsyncClient> iam = new ConcurrentHashMap<>();
   private final Map<Account, ServiceQuotasAsyncClient> quotas = new ConcurrentHashMap<>();
+  private final Map<Account, FreeTierAsyncClient> freeTier = new ConcurrentHashMap<>();
   private final Map<Account, StsAsyncClient> tokens = new ConcurrentHashMap<>();
 
   /**
@@ -177,6 +179,11 @@ public final class AwsClients implements AutoCloseable {
         key -> configured(ServiceQuotasAsyncClient.builder(), key, Optional.empty()).build());
   }
 
+  FreeTierAsyncClient freeTier(Account account) {
+    return freeTier.computeIfAbsent(
+        account, key -> configured(FreeTierAsyncClient.builder(), key, Optional.empty()).build());
+  }
+
   public AwsSettings settings() {
     return settings;
   }
@@ -220,6 +227,7 @@ public final class AwsClients implements AutoCloseable {
     eks.values().forEach(EksAsyncClient::close);
     iam.values().forEach(IamAsyncClient::close);
     quotas.values().forEach(ServiceQuotasAsyncClient::close);
+    freeTier.values().forEach(FreeTierAsyncClient::close);
     http.close();
   }
 }

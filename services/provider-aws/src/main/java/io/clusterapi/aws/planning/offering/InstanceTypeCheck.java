@@ -10,6 +10,7 @@ import io.clusterapi.provider.check.planning.Site;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -29,7 +30,33 @@ public final class InstanceTypeCheck {
     }
   }
 
+  /** The types that the account may launch; empty unless it is known to have the Free plan. */
+  public record FreePlanTypes() implements Query<Optional<Set<String>>> {}
+
   private InstanceTypeCheck() {}
+
+  /** Reading the plan needs an optional permission, so an unknown plan is no finding. */
+  public static Probe<?> inPlan(String type, String field, Site site) {
+    Question question =
+        site.question(
+            Subjects.INSTANCE_TYPE, field, "Upgrade the account's plan, or choose another type");
+    return new Probe<>(
+        question,
+        site.account(),
+        new FreePlanTypes(),
+        false,
+        eligible ->
+            eligible.filter(types -> !types.contains(type)).stream()
+                .map(
+                    types ->
+                        question.failed(
+                            "The account has the Free plan, which cannot launch " + type,
+                            Alternatives.suchAs(
+                                types.stream()
+                                    .filter(other -> isGraviton(other) == isGraviton(type))
+                                    .sorted(Alternatives.nearestTo(type)))))
+                .toList());
+  }
 
   /** Where a zone lacks one of a group's types, the group takes another. */
   public static Probe<?> inMixedGroup(String type, Site site) {
