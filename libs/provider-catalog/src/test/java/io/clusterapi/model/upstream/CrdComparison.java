@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -108,11 +109,15 @@ public final class CrdComparison {
 
   /** Our older API versions have no schema, since the API converts them before it validates. */
   private void compareField(String kind, String path, JsonNode theirs, JsonNode ours) {
+    Set<String> documented = limits.find(kind, path);
+    documented.forEach(type -> gaps.add(new Gap(type, kind, path)));
     if (ours.isMissingNode()) {
-      gaps.add(new Gap(path.startsWith("status") ? "missing status" : "missing field", kind, path));
+      if (!documented.contains("rejected")) {
+        String type = path.startsWith("status") ? "missing status" : "missing field";
+        gaps.add(new Gap(type, kind, path));
+      }
       return;
     }
-    limits.find(kind, path).forEach(type -> gaps.add(new Gap(type, kind, path)));
     if (ours.path("x-kubernetes-preserve-unknown-fields").asBoolean() && !ours.has("properties")) {
       return;
     }

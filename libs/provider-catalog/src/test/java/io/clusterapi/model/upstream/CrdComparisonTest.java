@@ -46,7 +46,7 @@ class CrdComparisonTest {
                 "v1",
                 """
                 status: {}, spec: {properties: {size: {type: integer},
-                      left: {properties: {key: {}}}, right: {properties: {key: {}, mode: {}}},
+                      left: {properties: {key: {}}}, right: {properties: {key: {}}},
                       parts: {items: {properties: {name: {}}}}, tags: {additionalProperties: {}},
                       free: {x-kubernetes-preserve-unknown-fields: true}}}\
                 """));
