@@ -16,11 +16,11 @@ function machineLines(machines, tone) {
 }
 
 /** What the deletion of a Cluster destroys beside its Machines, and the snapshot that stays. */
-function losses({ cloud = [], keys = [], newestSnapshot }) {
-  const list = (noun, where, items) => items.length === 0 ? nothing : html`<details><summary>${count(items.length, noun)} ${where}</summary>
-    <ul class="steps">${items.slice(0, MOST_LINES).map(({ type, id }) => html`<li><span class="verb bad">Delete</span><span><span class="kind">${type}</span> ${id}</span></li>`)}</ul></details>`;
+function losses({ cloud = [], remaining = [], keys = [], newestSnapshot }) {
+  const list = (noun, where, items, verb = "Delete", tone = "bad") => items.length === 0 ? nothing : html`<details><summary>${count(items.length, noun)} ${where}</summary>
+    <ul class="steps">${items.slice(0, MOST_LINES).map(({ type, id, detail }) => html`<li><span class="verb ${tone}">${verb}</span><span><span class="kind">${type}</span> ${id} <small>${detail}</small></span></li>`)}</ul></details>`;
   return html`${newestSnapshot ? html`<p>The snapshots are kept. The newest, <b>${newestSnapshot.name}</b>, is ${age(newestSnapshot.takenAt, Date.now())} old.</p>` : nothing}
-    ${list("resource", "in the cloud", cloud)}${list("Secret", "with certificates and credentials", keys.map((id) => ({ type: "Secret", id })))}`;
+    ${list("resource", "in the cloud", cloud)}${list("resource", "will remain in the cloud, and may cost money", remaining, "Keep", "")}${list("Secret", "with certificates and credentials", keys.map((id) => ({ type: "Secret", id })))}`;
 }
 
 function content({ machines = [], objects = [], notes = [], complete, destroys }) {

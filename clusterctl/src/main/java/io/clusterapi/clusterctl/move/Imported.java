@@ -68,6 +68,11 @@ final class Imported implements Store {
     Refusal.ifAny(selection.problems());
     Fitness.checkRest(objects);
     UpstreamLayout.all().forEach(layout -> layout.arrive(objects));
+    for (UpstreamLayout layout : UpstreamLayout.all()) {
+      selection.going().stream()
+          .filter(object -> layout.companions().containsKey(MovingObjects.kind(object)))
+          .forEach(companion -> layout.findLostRetention(companion).ifPresent(notes::add));
+    }
     Fitness.dropOtherOwners(objects);
     upstream.resumeCopies(objects);
     objects.ofKind("Machine").forEach(this::noteTemplate);

@@ -265,6 +265,21 @@ class UpstreamMoverTest {
   }
 
   @Test
+  void aResourceGroupThatUpstreamWouldKeepGetsAWarning() {
+    begin("azure");
+    MovingObjects.annotate(
+        web.get("ResourceGroup", "web"),
+        "serviceoperator.azure.com/reconcile-policy",
+        "detach-on-delete");
+    api.put(web.get("ResourceGroup", "web"));
+
+    takeOver();
+
+    assertThat(printed.toString())
+        .contains("ResourceGroup team/web has the policy detach-on-delete");
+  }
+
+  @Test
   void aTemplateThatLacksOnlyOurDefaultsIsShared() {
     String path = "/apis/infrastructure.cluster.x-k8s.io/v1beta2/namespaces/team/";
     web.get("AWSMachineTemplate", "web").withObject("/metadata").remove("ownerReferences");

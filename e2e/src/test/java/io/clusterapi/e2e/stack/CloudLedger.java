@@ -2,8 +2,11 @@ package io.clusterapi.e2e.stack;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.local.LedgerReader;
+import io.clusterapi.simulator.cloud.LedgerEntry;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** The simulated clouds' record of every create and delete: the witness the tests judge by. */
 public final class CloudLedger {
@@ -77,6 +80,31 @@ public final class CloudLedger {
    */
   public List<Entry> live() {
     return LedgerReader.read(port, true).stream().map(Entry::of).toList();
+  }
+
+  /** As {@link #live()}, with everything that the simulator records. */
+  List<LedgerEntry> liveEntries() {
+    return LedgerReader.read(port, true).stream()
+        .map(
+            entry ->
+                new LedgerEntry(
+                    entry.path("tick").asLong(),
+                    null,
+                    entry.path("cloud").asText(),
+                    "",
+                    "",
+                    entry.path("type").asText(),
+                    entry.path("id").asText(),
+                    entry.path("name").asText(),
+                    entry
+                        .path("tags")
+                        .propertyStream()
+                        .collect(
+                            Collectors.toMap(Map.Entry::getKey, tag -> tag.getValue().asText())),
+                    entry.path("token").asText(),
+                    LedgerEntry.CREATE,
+                    Map.of()))
+        .toList();
   }
 
   /** What a cluster has now. */

@@ -30,6 +30,7 @@ public final class TestCluster {
   private final ApiClient api;
   private final String namespace;
   private final String name;
+  private Optional<PreviewInvariant> preview = Optional.empty();
 
   public TestCluster(Stack stack, String namespace, String name) {
     this.stack = stack;
@@ -170,6 +171,7 @@ public final class TestCluster {
   /** Asks for the Cluster's deletion. */
   public void delete() {
     stack.checkDeclaredState(namespace, name);
+    preview = PreviewInvariant.take(stack, namespace, name);
     api.delete(CORE, "Cluster", namespace, name);
   }
 
@@ -182,6 +184,9 @@ public final class TestCluster {
 
   public void awaitGone() throws InterruptedException {
     await("it gone", () -> cluster().isEmpty());
+    Optional<PreviewInvariant> taken = preview;
+    preview = Optional.empty();
+    taken.ifPresent(PreviewInvariant::check);
   }
 
   /** The conditions that are not true, of all its objects, and its resources in the cloud. */

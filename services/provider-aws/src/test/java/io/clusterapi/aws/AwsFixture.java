@@ -492,4 +492,14 @@ class AwsFixture implements PoolFixture {
       endpoint = null;
     }
   }
+
+  @Override
+  public Set<String> optionalRights() {
+    return Set.of("ec2:DescribeVolumes", "ec2:DescribeNetworkInterfaces");
+  }
+
+  @Override
+  public Planted plant(ProviderRun run) {
+    return new WorkloadResources(clients(run.surroundings().simulator()), run).plant();
+  }
 }

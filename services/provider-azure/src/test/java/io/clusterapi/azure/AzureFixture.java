@@ -450,4 +450,9 @@ public class AzureFixture implements PoolFixture {
     http.close();
     vertx.close().toCompletionStage().toCompletableFuture().join();
   }
+
+  @Override
+  public Planted plant(ProviderRun run) {
+    return new WorkloadResources(calls(), ACCOUNT, NAME).plant();
+  }
 }

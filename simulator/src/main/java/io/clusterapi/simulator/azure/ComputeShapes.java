@@ -83,8 +83,12 @@ public final class ComputeShapes {
   }
 
   static ObjectNode disk(ArmCall call, ObjectNode document, Optional<Resource> existing) {
-    throw ArmError.invalid(
-        "InvalidParameter", "The simulated disks are made and removed with their machine.");
+    if (existing.isPresent()
+        || !document.at("/properties/creationData/createOption").asText().equals("Empty")) {
+      throw ArmError.invalid(
+          "InvalidParameter", "Only the creation of an empty disk is simulated.");
+    }
+    return null;
   }
 
   static ObjectNode machine(ArmCall call, ObjectNode document, Optional<Resource> existing) {

@@ -58,19 +58,30 @@ record PlannedDeletion(ApiClient api, PrintWriter out, String namespace, String 
             .map(object -> object.path("kind").asText() + " " + object.path("name").asText()));
     printSection("Machines", plan.path("machines").findValuesAsText("name").stream());
     printSection(
-        "In the cloud",
-        plan.at("/destroys/cloud")
-            .valueStream()
-            .map(part -> part.path("type").asText() + " " + part.path("id").asText()));
+        "In the cloud", plan.at("/destroys/cloud").valueStream().map(PlannedDeletion::describe));
     printSection("Keys", plan.at("/destroys/keys").valueStream().map(JsonNode::asText));
+    JsonNode remaining = plan.at("/destroys/remaining");
+    if (!remaining.isEmpty()) {
+      out.println("It would leave these resources, which may cost money:");
+      printSection(
+          "Remaining in the cloud", remaining.valueStream().map(PlannedDeletion::describe));
+    }
     JsonNode snapshot = plan.at("/destroys/newestSnapshot");
     if (snapshot.isObject()) {
       out.printf(
           "The newest etcd snapshot is %s, taken at %s.%n",
           snapshot.path("name").asText(), snapshot.path("takenAt").asText());
     }
+    if (!plan.path("complete").asBoolean(true)) {
+      out.println("This preview is incomplete.");
+    }
     plan.path("notes").forEach(note -> out.println(note.asText()));
     out.println("Nothing was deleted.");
+  }
+
+  private static String describe(JsonNode resource) {
+    String name = resource.path("type").asText() + " " + resource.path("id").asText();
+    return resource.has("detail") ? name + " (" + resource.path("detail").asText() + ")" : name;
   }
 
   private void printSection(String title, Stream<String> entries) {

@@ -25,6 +25,7 @@ public final class OperationFailure extends RuntimeException {
   private final transient Optional<Duration> retryAfter;
   private final boolean throttled;
   private final String awaited;
+  private String progress;
 
   private OperationFailure(
       Kind kind,
@@ -76,8 +77,38 @@ public final class OperationFailure extends RuntimeException {
    * @param source as {@code CredentialChanges} names it
    */
   public OperationFailure untilChangeOf(String source) {
-    return new OperationFailure(
-        kind, reason, getMessage(), retryAfter, throttled, getCause(), source);
+    return copy(getMessage(), source);
+  }
+
+  /**
+   * The same failure, with what the operation has achieved so far. The planner gets it as the
+   * operation's result, and must store what it needs.
+   *
+   * @param json no secrets
+   */
+  public OperationFailure withProgress(String json) {
+    OperationFailure next = copy(getMessage(), awaited);
+    next.progress = json;
+    return next;
+  }
+
+  /** The same failure, with further sentences in its message. */
+  public OperationFailure explainedBy(String sentences) {
+    return copy(getMessage() + ". " + sentences, awaited);
+  }
+
+  private OperationFailure copy(String message, String source) {
+    OperationFailure next =
+        new OperationFailure(kind, reason, message, retryAfter, throttled, getCause(), source);
+    next.progress = progress;
+    return next;
+  }
+
+  /** What {@link #withProgress} has added to a failure. */
+  public static Optional<String> findProgress(Throwable failure) {
+    return failure instanceof OperationFailure known
+        ? Optional.ofNullable(known.progress)
+        : Optional.empty();
   }
 
   /** The source whose change a failure, or one of its causes, waits for. */

@@ -311,11 +311,12 @@ class OperationRunner {
       return;
     }
     Problem problem = problem(tried.intent.type(), failure);
+    String progress = OperationFailure.findProgress(failure).orElse(null);
     if (failure instanceof OperationFailure known
         && known.kind() == OperationFailure.Kind.TERMINAL) {
       tried.outcomes.ended(
           tried.clusterKey,
-          state(tried, Phase.FAILED, problem, null, null),
+          state(tried, Phase.FAILED, problem, null, progress),
           OperationResult.done());
       return;
     }
@@ -328,7 +329,7 @@ class OperationRunner {
     // the planner would wait for ever.
     tried.outcomes.ended(
         tried.clusterKey,
-        state(tried, Phase.RETRYING, problem, retryAt, null),
+        state(tried, Phase.RETRYING, problem, retryAt, progress),
         OperationResult.done());
     synchronized (this) {
       tried.problem = problem;

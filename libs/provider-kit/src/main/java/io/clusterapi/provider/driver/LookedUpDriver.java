@@ -35,4 +35,9 @@ public abstract class LookedUpDriver implements PartDriver {
   public final Uni<PartOutcome> delete(PartTry attempt, String id) {
     return Uni.createFrom().item(PartOutcome.gone());
   }
+
+  @Override
+  public boolean isResource() {
+    return false;
+  }
 }

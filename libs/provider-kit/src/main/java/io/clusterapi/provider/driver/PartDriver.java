@@ -36,6 +36,14 @@ public interface PartDriver {
   /** Creates it and answers its identifier. */
   Uni<String> create(PartTry attempt);
 
+  /**
+   * Whether {@link #create} only derives the identifier, and {@link #configure} makes the creating
+   * call. The identifier then does not prove that a resource exists.
+   */
+  default boolean createsInConfigure() {
+    return false;
+  }
+
   /** Changes an existing part where it differs from what is wanted, and answers its state. */
   Uni<PartOutcome> configure(PartTry attempt, String id);
 
@@ -56,6 +64,25 @@ public interface PartDriver {
    * {@link PartTry#mayBeUnlisted}.
    */
   Uni<PartOutcome> delete(PartTry attempt, String id);
+
+  /** False for a part that stands for a setting or a relation. A preview leaves it out. */
+  default boolean isResource() {
+    return true;
+  }
+
+  /**
+   * Lists what a deletion of the part destroys along with it, and what it leaves behind. It only
+   * reads, and is also asked about parts that are only looked up. {@link #delete} must decide by
+   * the same list, and may destroy nothing else.
+   */
+  default Uni<Collateral> collateral(PartTry attempt, String id) {
+    return Uni.createFrom().item(Collateral.NONE);
+  }
+
+  /** Finds what uses a part whose deletion the cloud keeps refusing. It only reads. */
+  default Uni<List<Blocker>> blockers(PartTry attempt, String id, CloudFailure refusal) {
+    return Uni.createFrom().item(List.of());
+  }
 
   /**
    * Reads the state of many parts in one call. Parts that the cloud does not know are {@code

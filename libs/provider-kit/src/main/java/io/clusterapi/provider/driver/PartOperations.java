@@ -12,6 +12,7 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.PartDriver.Uniqueness;
 import io.clusterapi.provider.part.AccountRecord;
+import io.clusterapi.provider.part.CreationProgress;
 import io.clusterapi.provider.part.PartGraph;
 import io.clusterapi.provider.part.PartOutcome;
 import io.clusterapi.provider.part.PartRequest;
@@ -37,6 +38,7 @@ public final class PartOperations implements OperationHandler {
   private final Map<String, PartDriver> drivers;
   private final UnknownOutcomes outcomes;
   private final RecentWrites writes;
+  private final BlockedDeletions blocked;
   private final Inheritance inheritance;
   private final Optional<AccountGuard> guard;
 
@@ -62,6 +64,7 @@ public final class PartOperations implements OperationHandler {
         drivers.stream().collect(Collectors.toMap(PartDriver::kind, Function.identity()));
     this.outcomes = new UnknownOutcomes(clock, settle);
     this.writes = new RecentWrites(clock);
+    this.blocked = new BlockedDeletions(clock);
   }
 
   @Override
@@ -115,7 +118,26 @@ public final class PartOperations implements OperationHandler {
         .invoke(() -> outcomes.leave(address))
         .invoke(done -> outcomes.done(address))
         .onFailure()
-        .transform(failure -> classify(failure, part, address));
+        .transform(
+            failure -> withProgress(classify(failure, part, address), driver, part, address));
+  }
+
+  /** Tells the planner what a failed creation has left in the cloud. */
+  private OperationFailure withProgress(
+      OperationFailure failure, PartDriver driver, PartTry part, String address) {
+    if (part.request().verb() != PartRequest.Verb.ENSURE || part.request().adopted()) {
+      return failure;
+    }
+    doubtEarlierTries(part, address);
+    String id = outcomes.idOf(address).filter(known -> !driver.createsInConfigure()).orElse(null);
+    CreationProgress progress = new CreationProgress(id, id != null || outcomes.isDoubted(address));
+    return failure.withProgress(Mapper.json().valueToTree(progress).toString());
+  }
+
+  private void doubtEarlierTries(PartTry part, String address) {
+    if (part.number() > 1 || part.request().obtained() != null) {
+      outcomes.doubtIfUnknown(address);
+    }
   }
 
   /** Marks an inherited resource, since a driver changes and deletes only what has its mark. */
@@ -155,7 +177,10 @@ public final class PartOperations implements OperationHandler {
 
   private Uni<PartOutcome> dispatch(PartDriver driver, PartTry part, String address) {
     return switch (part.request().verb()) {
-      case ENSURE -> ensure(driver, part, address);
+      case ENSURE ->
+          ensure(driver, part, address)
+              .onFailure()
+              .invoke(failure -> noteFailedCreation(driver, address, failure));
       case UPDATE -> driver.configure(part, part.request().id());
       case DELETE -> remove(driver, part, address);
     };
@@ -163,7 +188,27 @@ public final class PartOperations implements OperationHandler {
 
   // ---------------------------------------------------------------- creating
 
+  /** For such a driver, the configuration is both the search and the creating call. */
+  private void noteFailedCreation(PartDriver driver, String address, Throwable failure) {
+    if (!driver.createsInConfigure()) {
+      return;
+    }
+    if (mayHaveHadEffect(failure)) {
+      outcomes.doubt(address);
+    } else {
+      outcomes.notShown(address);
+    }
+  }
+
+  private static boolean mayHaveHadEffect(Throwable failure) {
+    return failure instanceof CloudException
+        ? CloudException.is(failure, Category.UNKNOWN_OUTCOME)
+            || CloudException.is(failure, Category.TOKEN_USED)
+        : !(failure instanceof OperationFailure);
+  }
+
   private Uni<PartOutcome> ensure(PartDriver driver, PartTry part, String address) {
+    doubtEarlierTries(part, address);
     Optional<String> known = outcomes.idOf(address);
     if (known.isPresent()) {
       return driver.configure(part, known.get());
@@ -184,6 +229,7 @@ public final class PartOperations implements OperationHandler {
               if (part.request().adopted()) {
                 return Uni.createFrom().failure(notFound(part));
               }
+              outcomes.notShown(address);
               boolean wait = open && driver.uniqueness() == Uniqueness.LOOKUP;
               return wait && !outcomes.settled(address)
                   ? Uni.createFrom().failure(stillLookingUp(part))
@@ -196,13 +242,12 @@ public final class PartOperations implements OperationHandler {
     outcomes.calling(address);
     return Uni.createFrom()
         .deferred(() -> driver.create(part))
-        .onFailure(CloudException.class)
+        .onFailure()
         .invoke(
             failure -> {
-              boolean answered =
-                  !CloudException.is(failure, Category.UNKNOWN_OUTCOME)
-                      && !CloudException.is(failure, Category.TOKEN_USED);
-              if (answered && nothingOpen) {
+              if (mayHaveHadEffect(failure)) {
+                outcomes.doubt(address);
+              } else if (failure instanceof CloudException && nothingOpen) {
                 outcomes.answered(address);
               }
             })
@@ -246,8 +291,12 @@ public final class PartOperations implements OperationHandler {
                       : PartOutcome.pending(known.get(), outcome.attributes()));
     }
     boolean open = outcomes.open(address, part.number(), part.request().uncertain());
+    // The search comes first, since it also shows a resource that a later try has created.
+    Optional<String> obtained =
+        Optional.ofNullable(part.request().obtained()).filter(id -> !id.isEmpty());
     return driver
         .find(part)
+        .map(found -> found.or(() -> obtained))
         .flatMap(
             found -> {
               if (found.isPresent()) {
@@ -271,6 +320,8 @@ public final class PartOperations implements OperationHandler {
   private Uni<PartOutcome> delete(PartDriver driver, PartTry part, String id, String address) {
     return Uni.createFrom()
         .deferred(() -> driver.delete(part, id))
+        .onFailure(failure -> CloudException.is(failure, Category.IN_USE))
+        .recoverWithUni(refusal -> blocked.explain(driver, part, id, (CloudException) refusal))
         .onFailure(PartOperations::gone)
         .recoverWithUni(
             failure -> {

@@ -23,6 +23,7 @@ final class UnknownOutcomes {
   private final Duration settle;
   private final Map<String, Long> lookedUpSince = new Recent<>(KEPT);
   private final Map<String, Long> missingSince = new Recent<>(KEPT);
+  private final Map<String, Long> doubtedSince = new Recent<>(KEPT);
   private final Map<String, String> created = new Recent<>(KEPT);
   private final Map<String, Boolean> clean = new Recent<>(KEPT);
   private final Map<String, Integer> latest = new Recent<>(KEPT);
@@ -43,6 +44,29 @@ final class UnknownOutcomes {
       clean.putIfAbsent(part, true);
     }
     return !clean.getOrDefault(part, false);
+  }
+
+  /** A call may have created the part. */
+  synchronized void doubt(String part) {
+    doubtedSince.put(part, clock.millis());
+  }
+
+  /** Another process has made tries, and this one has none to go by. */
+  synchronized void doubtIfUnknown(String part) {
+    if (!clean.containsKey(part)) {
+      doubtedSince.putIfAbsent(part, clock.millis());
+    }
+  }
+
+  /** The cloud does not show the part. That ends a doubt whose call a read would show by now. */
+  synchronized void notShown(String part) {
+    doubtedSince.computeIfPresent(
+        part, (key, since) -> clock.millis() - since >= settle.toMillis() ? null : since);
+    clean.putIfAbsent(part, false);
+  }
+
+  synchronized boolean isDoubted(String part) {
+    return doubtedSince.containsKey(part);
   }
 
   /** The creating call begins. */
@@ -113,7 +137,8 @@ final class UnknownOutcomes {
   /** Another process goes on with these clusters. If they come back, it may have made calls. */
   synchronized void forget(Predicate<ClusterKey> leaving) {
     clusters.values().removeIf(leaving);
-    for (Map<String, ?> known : List.of(lookedUpSince, missingSince, created, clean, latest)) {
+    for (Map<String, ?> known :
+        List.of(lookedUpSince, missingSince, doubtedSince, created, clean, latest)) {
       known.keySet().retainAll(clusters.keySet());
     }
   }
@@ -125,6 +150,7 @@ final class UnknownOutcomes {
   synchronized void done(String part) {
     lookedUpSince.remove(part);
     missingSince.remove(part);
+    doubtedSince.remove(part);
     created.remove(part);
     clean.remove(part);
   }

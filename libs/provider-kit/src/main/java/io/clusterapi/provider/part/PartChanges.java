@@ -69,13 +69,25 @@ final class PartChanges {
     for (PartState part : List.copyOf(parts.values())) {
       if (part.busy()) {
         OperationState operation = byId.remove(part.operation());
-        parts.put(part.key(), operation == null ? part.interrupted() : outcome(part, operation));
+        parts.put(
+            part.key(),
+            operation == null
+                ? part.interrupted()
+                : outcome(progressed(part, operation), operation));
       }
     }
     // An earlier plan withdrew these operations, so nobody needs their results.
     byId.values().stream()
         .filter(operation -> !operation.inFlight())
         .forEach(operation -> effects.add(new Effect.Forget(operation.id())));
+  }
+
+  private static PartState progressed(PartState part, OperationState operation) {
+    return operation
+        .result()
+        .filter(result -> part.phase() == PartPhase.INTENDED && operation.problem().isPresent())
+        .map(result -> part.progressed(read(result, CreationProgress.class)))
+        .orElse(part);
   }
 
   private PartState outcome(PartState part, OperationState operation) {

@@ -1,17 +1,11 @@
 package io.clusterapi.provider.part;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.clusterapi.loop.plan.Effect;
-import io.clusterapi.loop.plan.OperationIntent;
 import io.clusterapi.loop.plan.OperationState;
-import io.clusterapi.model.Mapper;
-import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
-import io.clusterapi.provider.part.PartRequest.Input;
 import io.clusterapi.provider.part.PartRequest.Verb;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -39,12 +33,14 @@ public final class PartGraph {
   private final Map<String, OperationState> operations;
   private final Set<String> drifted;
   private final Parts located;
+  private final PartRequests requests;
   private Instant wakeAt;
 
   public PartGraph(PartSituation situation) {
     this.situation = situation;
     this.owner = situation.owner().owning(situation.remembered());
     this.parts = new TreeMap<>(situation.remembered().parts());
+    this.requests = new PartRequests(owner, situation.account(), parts);
     this.operations =
         situation.operations().stream()
             .collect(Collectors.toMap(OperationState::id, operation -> operation));
@@ -220,18 +216,18 @@ public final class PartGraph {
       return;
     }
     PartState next = part.numbered();
-    String id = operationId(Verb.ENSURE, next);
+    String id = requests.operationId(Verb.ENSURE, next);
     next = next.begun(id, spec.parameters(), inputIds(spec.dependsOn()));
-    begin(Verb.ENSURE, next, inputs(allInputs(spec)), Note.of(why, "%s is needed", spec.key()));
+    begin(Verb.ENSURE, next, allInputs(spec), Note.of(why, "%s is needed", spec.key()));
   }
 
   private void rebegin(PartSpec spec, PartState part) {
-    String id = operationId(Verb.ENSURE, part);
+    String id = requests.operationId(Verb.ENSURE, part);
     PartState next = part.updating(id, part.parameters(), part.inputs());
     begin(
         Verb.ENSURE,
         next,
-        inputs(allInputs(spec)),
+        allInputs(spec),
         Note.of(PartReason.PartNeeded, "%s is needed", spec.key()));
   }
 
@@ -253,21 +249,18 @@ public final class PartGraph {
     PartState next = part.numbered();
     next =
         next.superseded(
-            operationId(Verb.ENSURE, next), spec.parameters(), inputIds(spec.dependsOn()));
+            requests.operationId(Verb.ENSURE, next), spec.parameters(), inputIds(spec.dependsOn()));
     begin(
         Verb.ENSURE,
         next,
-        inputs(allInputs(spec)),
+        allInputs(spec),
         Note.of(PartReason.PartChanged, "creating %s with the updated spec", spec.key()));
   }
 
   /** Only the request has the identifiers of the parts that merely came before this one. */
   private boolean hasReplacedInput(OperationState operation, Set<String> keys) {
     return !keys.isEmpty()
-        && PartChanges.read(operation.intent().request(), PartRequest.class)
-            .inputs()
-            .entrySet()
-            .stream()
+        && PartRequests.sentBy(operation).inputs().entrySet().stream()
             .filter(sent -> keys.contains(sent.getKey()))
             .anyMatch(sent -> !sent.getValue().id().equals(parts.get(sent.getKey()).id()));
   }
@@ -282,11 +275,11 @@ public final class PartGraph {
     PartState next = part.numbered();
     next =
         next.updating(
-            operationId(Verb.UPDATE, next), spec.parameters(), inputIds(spec.dependsOn()));
+            requests.operationId(Verb.UPDATE, next), spec.parameters(), inputIds(spec.dependsOn()));
     begin(
         Verb.UPDATE,
         next,
-        inputs(allInputs(spec)),
+        allInputs(spec),
         Note.of(why, "updating %s %s to match the spec", spec.key(), part.id()));
   }
 
@@ -319,14 +312,6 @@ public final class PartGraph {
       }
     }
     return ids;
-  }
-
-  private Map<String, Input> inputs(Stream<String> keys) {
-    Map<String, Input> inputs = new HashMap<>();
-    keys.map(parts::get)
-        .filter(part -> part != null && part.id() != null)
-        .forEach(part -> inputs.put(part.key(), new Input(part.id(), part.attributes())));
-    return inputs;
   }
 
   // ---------------------------------------------------------------- deleting
@@ -382,11 +367,11 @@ public final class PartGraph {
 
   private void delete(PartState part, boolean mayTurnUp, PartReason why) {
     PartState next = part.numbered();
-    next = next.withdrawn(operationId(Verb.DELETE, next), mayTurnUp || madeLately(part));
+    next = next.withdrawn(requests.operationId(Verb.DELETE, next), mayTurnUp || madeLately(part));
     begin(
         Verb.DELETE,
         next,
-        inputs(part.inputs().keySet().stream()),
+        part.inputs().keySet().stream(),
         Note.of(why, "%s %s is removed", part.key(), part.id() == null ? "" : part.id()));
   }
 
@@ -399,59 +384,29 @@ public final class PartGraph {
   /** Repeats deletions whose operation was refused or lost. The provider never gives up. */
   private void resumeRemovals() {
     for (PartState part : List.copyOf(parts.values())) {
-      if (part.phase() != PartPhase.DELETING || part.busy()) {
+      if (part.phase() != PartPhase.DELETING) {
         continue;
       }
-      if (part.failures() == 0 || due(part)) {
+      if (part.busy() ? retriesWithOldParameters(part) : part.failures() == 0 || due(part)) {
+        abandon(part);
         delete(part, false, PartReason.OwnerDeleted);
       }
     }
   }
 
+  /** A user may change what a deletion keeps while it is blocked. */
+  private boolean retriesWithOldParameters(PartState part) {
+    OperationState operation = operations.get(part.operation());
+    return operation != null
+        && operation.phase() == OperationState.Phase.RETRYING
+        && !PartRequests.sentBy(operation).parameters().equals(part.parameters());
+  }
+
   // ---------------------------------------------------------------- common
 
-  private void begin(Verb verb, PartState part, Map<String, Input> inputs, Note because) {
+  private void begin(Verb verb, PartState part, Stream<String> inputs, Note because) {
     parts.put(part.key(), part);
-    Map<String, Input> known = new HashMap<>(inputs);
-    part.inputs().forEach((key, id) -> known.putIfAbsent(key, new Input(id, Map.of())));
-    PartRequest request =
-        new PartRequest(
-            verb,
-            owner,
-            situation.account(),
-            part.key(),
-            part.kind(),
-            part.id(),
-            part.parameters(),
-            known,
-            part.adopted(),
-            part.serial(),
-            part.uncertain(),
-            part.unclaimed(),
-            part.removedTags());
-    effects.add(
-        new Effect.Begin(
-            new OperationIntent(
-                part.operation(),
-                owner.uid(),
-                OPERATION_TYPE + ":" + verb.name().toLowerCase(java.util.Locale.ROOT),
-                token(owner.mark(), part),
-                json(request)),
-            because));
-  }
-
-  static String token(String mark, PartState part) {
-    return ChildNames.token(mark, part.key(), Integer.toString(part.incarnation()));
-  }
-
-  private String operationId(Verb verb, PartState part) {
-    return owner.uid()
-        + ":"
-        + verb.name().toLowerCase(java.util.Locale.ROOT)
-        + ":"
-        + part.key()
-        + ":"
-        + part.serial();
+    effects.add(new Effect.Begin(requests.intent(verb, part, inputs), because));
   }
 
   private PartPlan finish(Map<String, PartSpec> specs, boolean complete) {
@@ -488,14 +443,6 @@ public final class PartGraph {
     Instant at = Instant.ofEpochMilli(millis);
     if (wakeAt == null || at.isBefore(wakeAt)) {
       wakeAt = at;
-    }
-  }
-
-  private static String json(PartRequest request) {
-    try {
-      return Mapper.json().writeValueAsString(request);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("cannot serialize a cloud resource request", e);
     }
   }
 }

@@ -23,6 +23,8 @@ import java.util.Map;
  * @param unclaimed whether upstream has made the resource, which may still lack the owner's mark
  * @param removedTags keys that have left the map {@code tags} of the parameters, and paths that
  *     have left their {@code body}
+ * @param obtained what an unfinished creation has obtained: the identifier, empty text if a
+ *     resource may exist whose identifier is unknown, or null
  */
 public record PartRequest(
     Verb verb,
@@ -37,7 +39,8 @@ public record PartRequest(
     int serial,
     boolean uncertain,
     boolean unclaimed,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> removedTags) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> removedTags,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String obtained) {
 
   /** A request for a part that is not inherited and has lost no tags. */
   public PartRequest(
@@ -65,7 +68,8 @@ public record PartRequest(
         serial,
         uncertain,
         false,
-        List.of());
+        List.of(),
+        null);
   }
 
   /** The kinds of operations. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.clusterapi.provider.part.PartPhase.Cause;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -66,6 +67,12 @@ public record PartState(
 
   /** Attribute of a part whose true parameters are lost. No operation changes it before its end. */
   public static final String AS_FOUND = "asFound";
+
+  /**
+   * Attribute of a part whose creation has not finished, although its resource may exist. It holds
+   * the identifier, or is empty if the call ended without an answer.
+   */
+  private static final String OBTAINED = "obtained";
 
   /** The reasons by which a cloud says that a call has created nothing. */
   private static final Set<String> REJECTIONS =
@@ -181,7 +188,34 @@ public record PartState(
 
   /** Whether the provider has created it, or a call may be doing so. */
   public boolean mayBeCreated() {
-    return !adopted && (missed() || (exists() && !rejected()));
+    return !adopted && (missed() || (exists() && (!rejected() || obtained() != null)));
+  }
+
+  /**
+   * What an unfinished creation has obtained: the identifier, empty text if a resource may exist
+   * whose identifier is unknown, or null.
+   */
+  String obtained() {
+    return id == null ? attributes.get(OBTAINED) : null;
+  }
+
+  /** The identifier of its resource, also if the creation has not finished. */
+  public Optional<String> findResource() {
+    return Optional.ofNullable(id == null ? obtained() : id).filter(known -> !known.isEmpty());
+  }
+
+  /** An identifier stays, even if a later process no longer knows it. */
+  PartState progressed(CreationProgress progress) {
+    if (progress.id() != null) {
+      return edit().attributes(Map.of(OBTAINED, progress.id())).state();
+    }
+    if (findResource().isPresent()) {
+      return this;
+    }
+    return (progress.mayExist()
+            ? edit().attributes(Map.of(OBTAINED, ""))
+            : edit().without(OBTAINED))
+        .state();
   }
 
   /** A lookup without its result. */
@@ -210,7 +244,7 @@ public record PartState(
         .applying(newParameters, newInputs)
         .operation(operationId)
         .id(null)
-        .replaceAttributes(Map.of())
+        .replaceAttributes(obtained() == null ? Map.of() : Map.of(OBTAINED, obtained()))
         .problem(null, null)
         .state();
   }
@@ -244,6 +278,7 @@ public record PartState(
     return edit()
         .without(UNCLAIMED)
         .without(UNCONFIRMED)
+        .without(OBTAINED)
         .without(RefusedCredentials.ATTRIBUTE)
         .noRemovedTags()
         .phase(phase.on(cause))

@@ -4,11 +4,13 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Mapper;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -101,6 +103,26 @@ public record Parts(
   public Parts suspecting(PartSpec spec) {
     Map<String, PartState> states = new TreeMap<>(parts);
     states.put(spec.key(), PartState.absent(spec).troubled(PartGraph.VANISHED, null));
+    return with(states);
+  }
+
+  /**
+   * The same parts, with a further parameter for the deletion of those of these kinds. A deletion
+   * that is being retried begins again if the value has changed.
+   */
+  public Parts withDeletionParameter(Set<String> kinds, String field, List<String> value) {
+    Map<String, PartState> states = new TreeMap<>(parts);
+    states.replaceAll(
+        (key, part) -> {
+          if (!kinds.contains(part.kind()) || !part.exists() || part.adopted()) {
+            return part;
+          }
+          ObjectNode next =
+              PartChanges.read(
+                  part.parameters().isEmpty() ? "{}" : part.parameters(), ObjectNode.class);
+          value.forEach(next.putArray(field)::add);
+          return part.updating(part.operation(), next.toString(), part.inputs());
+        });
     return with(states);
   }
 

@@ -155,4 +155,9 @@ public abstract class SecretDriver implements PartDriver {
                 OperationFailure.throttled(
                     "SecretUnavailable", failure.getMessage(), Duration.ofSeconds(1)));
   }
+
+  @Override
+  public boolean createsInConfigure() {
+    return true;
+  }
 }

@@ -1,5 +1,7 @@
 package io.clusterapi.provider.contract;
 
+import io.clusterapi.provider.driver.Blocker;
+import io.clusterapi.provider.driver.CloudFailure;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.part.Account;
@@ -56,6 +58,16 @@ class ChangedDriver implements PartDriver {
   @Override
   public Uni<List<Sighting>> observe(Account account, List<PartWatchRequest> parts) {
     return driver.observe(account, parts);
+  }
+
+  @Override
+  public boolean createsInConfigure() {
+    return driver.createsInConfigure();
+  }
+
+  @Override
+  public Uni<List<Blocker>> blockers(PartTry attempt, String id, CloudFailure refusal) {
+    return driver.blockers(attempt, id, refusal);
   }
 
   @Override

@@ -2,7 +2,10 @@ package io.clusterapi.provider.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.provider.service.DeletionPreview;
 import io.clusterapi.simulator.cloud.Fault;
+import io.clusterapi.simulator.cloud.LedgerEntry;
+import io.clusterapi.simulator.cloud.PreviewComparison;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.time.Instant;
@@ -277,6 +280,45 @@ final class ContractCases {
           run.during(Duration.ofSeconds(5));
           run.delete();
         });
+  }
+
+  /**
+   * The cloud rejects one call of the creation, so its operation ends halfway. Whatever exists by
+   * then must count as created, also in the next process, and go with the cluster.
+   */
+  List<DynamicTest> rejectedAndDeleted() {
+    List<DynamicTest> all = new ArrayList<>();
+    all.addAll(
+        each(
+            calls().ofCreation(),
+            "%s is rejected",
+            (run, call) -> rejected(run, Trouble.in(run).reject(call))));
+    // An operation may read before and after its creating call.
+    all.addAll(
+        each(
+            calls().ofCreation().stream().filter(call -> calls().times(call) > 1).toList(),
+            "%s is rejected at its second time",
+            (run, call) -> rejected(run, Trouble.in(run).rejectSecond(call))));
+    return all;
+  }
+
+  private static void rejected(ProviderRun run, Trouble trouble) {
+    createUntil(run, trouble);
+    run.during(Duration.ofSeconds(5));
+    run.restart();
+    run.during(Duration.ofSeconds(5));
+    trouble.over();
+    List<LedgerEntry> existing = run.surroundings().judge().left();
+    DeletionPreview preview = run.steps.take(run.process::preview);
+    if (preview.gaps().stream()
+        .noneMatch(gap -> gap.matches(".*(has not finished|not be listed).*"))) {
+      assertThat(
+              new PreviewComparison(existing, Previews.ids(preview.parts()))
+                  .destroyedUnannounced(List.of()))
+          .as("existing, but unknown to the provider")
+          .isEmpty();
+    }
+    run.delete();
   }
 
   /** One case for each try of an operation until readiness. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.model.move.Difference;
 import io.clusterapi.provider.part.Parts;
+import io.clusterapi.provider.service.DeletionPreview;
 import io.clusterapi.simulator.cloud.Fault;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
@@ -24,6 +25,21 @@ public abstract class PoolContract<F extends PoolFixture> extends PoolCases<F> {
     ProviderRun run = cluster();
     live(run);
     run.delete();
+  }
+
+  @Tag("ci")
+  @Test
+  void aDeletionDestroysTheInstancesThatItsPreviewShows() {
+    ProviderRun run = cluster();
+    PoolRun pool = next(run);
+    pool.start(2);
+    pool.untilRunning(2);
+
+    DeletionPreview preview = Previews.deleteAsPreviewed(run, pool::delete);
+
+    assertThat(preview.parts())
+        .filteredOn(entry -> entry.type().equals("instance"))
+        .hasSizeGreaterThanOrEqualTo(2);
   }
 
   @Test

@@ -85,6 +85,20 @@ public abstract class ProviderContract {
 
   @Tag("ci")
   @Test
+  void aDeletionDestroysWhatItsPreviewShows() {
+    Previews.withPlantedResources(fixture);
+  }
+
+  @Tag("ci")
+  @TestFactory
+  List<DynamicTest> aRejectedCallLeaksNothing() {
+    return Samples.hasTurn("rejected", turns)
+        ? Samples.of(cases.rejectedAndDeleted(), SAMPLE)
+        : List.of();
+  }
+
+  @Tag("ci")
+  @Test
   void deletingAClusterLeavesALaterNeighborWhole() {
     NeighborCases.theFirstIsDeleted(fixture);
   }

@@ -182,6 +182,27 @@ public interface ProviderFixture extends AutoCloseable {
   /** Each way to get credentials that the cloud can refuse. A container engine has none. */
   List<LoginFixture> logins();
 
+  /** Permissions that the provider asks for, and does without unless a test grants them. */
+  default Set<String> optionalRights() {
+    return Set.of();
+  }
+
+  /**
+   * Creates a Service's load balancer, a volume and an unrelated resource, where the cloud has
+   * them.
+   */
+  default Planted plant(ProviderRun run) {
+    return new Planted(List.of(), List.of(), List.of());
+  }
+
+  /**
+   * Identifiers, by what the cluster's deletion does with them.
+   *
+   * @param remaining stay, and the preview says so
+   * @param unrelated stay, and the preview does not mention them
+   */
+  record Planted(List<String> destroyed, List<String> remaining, List<String> unrelated) {}
+
   /** Changes by others that the provider must revert. */
   default List<Drift> drifts() {
     return List.of();

@@ -16,6 +16,8 @@ import io.clusterapi.provider.driver.PartOperations;
 import io.clusterapi.provider.observation.ObservationSchedule;
 import io.clusterapi.provider.observation.Observer;
 import io.clusterapi.provider.part.AccountFindings;
+import io.clusterapi.provider.service.DeletionPreview;
+import io.clusterapi.provider.service.DeletionSurvey;
 import io.clusterapi.provider.service.PartDrivers;
 import io.clusterapi.provider.service.ProviderSurveyor;
 import io.smallrye.mutiny.Uni;
@@ -44,6 +46,7 @@ final class ProviderProcess {
   private final Inheritance inheritance;
   private final AccountProbe accounts;
   private final Observer observer;
+  private final AccountGuard guard;
   private final Set<String> observed = new HashSet<>();
   private final PretendCredentials credentials;
 
@@ -66,7 +69,7 @@ final class ProviderProcess {
     boolean believes = variant.has(Flaw.BELIEVES_THE_FIRST_LOOK);
     inheritance = fixture.inheritance(around);
     accounts = fixture.accounts(around);
-    AccountGuard guard =
+    guard =
         new AccountGuard(
             partDrivers().verifier(snapshot.service),
             key -> Uni.createFrom().item(snapshot),
@@ -136,7 +139,7 @@ final class ProviderProcess {
           number,
           Optional.of(new OperationState.Problem(failure.reason(), failure.getMessage())),
           again ? Optional.of(now.plus(pause)) : Optional.empty(),
-          Optional.empty());
+          OperationFailure.findProgress(failure));
     }
   }
 
@@ -157,6 +160,14 @@ final class ProviderProcess {
                 one.result()));
       }
     }
+  }
+
+  DeletionPreview preview() {
+    return new DeletionSurvey(
+            snapshot.service.controllers(), intact, guard, snapshot.key(), snapshot)
+        .run()
+        .await()
+        .atMost(PATIENCE);
   }
 
   Surveyor surveyor() {

@@ -52,7 +52,7 @@ public final class ProviderRun {
   private final ProviderCluster snapshot;
   private final Declaring declaring;
   private final Hosts hosts;
-  private final StrictSteps steps;
+  final StrictSteps steps;
   ProviderProcess process;
 
   /** Operations that a broken provider does not resume after a restart. */

@@ -35,6 +35,7 @@ final class StrictSteps implements Strictness {
   private final Set<String> withheld;
   private final LateReads lateReads;
   private final TokenBuckets requestLimits;
+  private final Set<String> optional = ConcurrentHashMap.newKeySet();
   private final Set<String> granted = ConcurrentHashMap.newKeySet();
   private final Set<String> problems = ConcurrentHashMap.newKeySet();
 
@@ -59,6 +60,10 @@ final class StrictSteps implements Strictness {
 
   private static Optional<ProviderPolicy> policyOf(String service) {
     return ProviderCatalog.named(service.replace("provider-", "")).orElseThrow().policy();
+  }
+
+  void grantOptionalRights() {
+    optional.addAll(fixture.optionalRights());
   }
 
   /** Takes a step, which returns when its calls have ended. */
@@ -109,6 +114,9 @@ final class StrictSteps implements Strictness {
   /** Rights stay when their objects go. The objects do not change during a step. */
   @Override
   public boolean allows(String right) {
+    if (fixture.optionalRights().contains(right)) {
+      return optional.contains(right);
+    }
     String name = right.toLowerCase(Locale.ROOT);
     if (!granted.contains(name)) {
       ProviderPolicy table = policy.orElseThrow();

@@ -8,6 +8,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
+import java.util.stream.LongStream;
 
 /** Faults of the simulated cloud during a run. */
 final class Trouble {
@@ -60,6 +62,29 @@ final class Trouble {
 
   Trouble conflict(String call, String code) {
     return rule(new Fault(call, Fault.Kind.ERROR, null, 0, 3, 0, 409, code, null, null));
+  }
+
+  /** Every such call is an invalid request. */
+  Trouble reject(String call) {
+    return rule(
+        new Fault(
+            call, Fault.Kind.ERROR, null, 0, null, 0, 400, "InvalidParameterValue", null, null));
+  }
+
+  /** The first such call passes, and the second is an invalid request. */
+  Trouble rejectSecond(String call) {
+    long seed =
+        LongStream.iterate(0, next -> next + 1)
+            .filter(
+                candidate -> {
+                  Random draws = new Random(candidate);
+                  return draws.nextDouble() >= 0.5 && draws.nextDouble() < 0.5;
+                })
+            .findFirst()
+            .orElseThrow();
+    return rule(
+        new Fault(
+            call, Fault.Kind.ERROR, 0.5, seed, 1, 0, 400, "InvalidParameterValue", null, null));
   }
 
   Trouble throttle(String call) {

@@ -40,6 +40,7 @@ public final class MetadataRules {
     protection(kind, object, existing, problems);
     checkSafeguardLabels(kind, object, existing, problems);
     checkWaiver(kind, object, existing, problems);
+    RetentionAnnotations.warn(kind, metadata.path("annotations"), problems);
     finalizers(metadata.path("finalizers"), problems);
     owners(metadata.path("ownerReferences"), problems);
     if (AccessKinds.contains(kind.kind()) && !metadata.path("ownerReferences").isEmpty()) {

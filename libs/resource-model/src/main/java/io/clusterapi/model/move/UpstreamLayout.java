@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.ProviderCatalog;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * How upstream's objects of one provider differ from ours (ADR 0052). Pure. A move from or to
@@ -34,6 +35,11 @@ public interface UpstreamLayout {
   /** Whether a companion may be deleted without an effect on the cloud. */
   default boolean isDetached(JsonNode companion) {
     return true;
+  }
+
+  /** A warning if a companion keeps its cloud resource from being deleted, and we would not. */
+  default Optional<String> findLostRetention(JsonNode companion) {
+    return Optional.empty();
   }
 
   static List<UpstreamLayout> all() {

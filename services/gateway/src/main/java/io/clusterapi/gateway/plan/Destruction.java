@@ -68,18 +68,30 @@ final class Destruction {
       plan.markIncomplete("The provider did not list the cloud resources: " + failure.getMessage());
       return;
     }
+    ArrayNode remaining = plan.destroys().putArray("remaining");
     for (Kind owner : Kinds.ownedBy(provider)) {
-      List<JsonNode> own =
-          parts
-              .valueStream()
-              .filter(part -> part.path("ownerKind").asText().equals(owner.kind()))
-              .toList();
-      if (!own.isEmpty()) {
+      List<JsonNode> destroyed = ofOwner(parts.path("parts"), owner);
+      List<JsonNode> left = ofOwner(parts.path("remaining"), owner);
+      if (!destroyed.isEmpty() || !left.isEmpty()) {
         // Checks the user's right to see the owners.
         view.list(owner, namespace, Groups.CLUSTER_NAME_LABEL + "=" + name);
-        cloud.addAll(own);
+        cloud.addAll(destroyed);
+        remaining.addAll(left);
       }
     }
+    parts.path("gaps").forEach(gap -> plan.markIncomplete(gap.asText()));
+    if (!parts.has("gaps")) {
+      plan.markIncomplete(
+          "The provider has an earlier release, which does not list the volumes and load balancers"
+              + " of the cluster's workloads. They may be destroyed, or remain in the cloud.");
+    }
+  }
+
+  private static List<JsonNode> ofOwner(JsonNode resources, Kind owner) {
+    return resources
+        .valueStream()
+        .filter(one -> one.path("ownerKind").asText().equals(owner.kind()))
+        .toList();
   }
 
   private void addKeys() {
@@ -110,9 +122,7 @@ final class Destruction {
   }
 
   private void addWarnings() {
-    plan.note(
-        "Volumes and load balancers created by the cluster's own workloads may remain in"
-            + " the cloud.");
+
     cluster.at("/metadata/managedFields").findValuesAsText("manager").stream()
         .filter(GITOPS_MANAGERS::contains)
         .forEach(

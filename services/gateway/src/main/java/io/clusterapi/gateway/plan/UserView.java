@@ -142,11 +142,14 @@ final class UserView implements StoredObjects {
     return await(services.calls().call(owner, "forecasts", request));
   }
 
-  /** Asks a provider what it has made for a cluster. The caller checks the right to see that. */
+  /**
+   * Asks a provider what a cluster's deletion does in the cloud. The caller checks the right to see
+   * that.
+   */
   JsonNode listParts(Owner provider, String namespace, String cluster) {
     ObjectNode request =
         Mapper.json().createObjectNode().put("namespace", namespace).put("cluster", cluster);
-    return await(services.calls().call(provider, "parts", request)).path("parts");
+    return await(services.calls().call(provider, "parts", request));
   }
 
   /** Whether a Secret goes with an owner. This needs no right, and shows nothing else of it. */

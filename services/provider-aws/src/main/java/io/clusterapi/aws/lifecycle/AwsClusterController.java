@@ -3,6 +3,7 @@ package io.clusterapi.aws.lifecycle;
 import io.clusterapi.aws.planning.AwsIdentity;
 import io.clusterapi.aws.planning.ClusterParts;
 import io.clusterapi.aws.planning.ServerPort;
+import io.clusterapi.aws.planning.ServiceCleanup;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.ControlPlaneDesired;
 import io.clusterapi.loop.plan.ClusterSnapshot;
@@ -126,5 +127,10 @@ public final class AwsClusterController extends InfraClusterController<AWSCluste
   @Override
   protected List<Class<? extends HasMetadata>> poolTypes() {
     return List.of(AWSMachinePool.class);
+  }
+
+  @Override
+  protected Parts withoutKept(AWSCluster object, Parts parts, ClusterSnapshot snapshot) {
+    return ServiceCleanup.addTo(parts, object);
   }
 }

@@ -4,6 +4,7 @@ import io.clusterapi.aws.planning.EksKinds;
 import io.clusterapi.aws.planning.EksNetwork;
 import io.clusterapi.aws.planning.EksParts;
 import io.clusterapi.aws.planning.EksWorkers;
+import io.clusterapi.aws.planning.ServiceCleanup;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Index;
@@ -175,5 +176,10 @@ public final class EksControlPlaneController
   @Override
   protected boolean isMain(PartState part) {
     return part.key().equals(EksKinds.KEY_CLUSTER);
+  }
+
+  @Override
+  protected Parts withoutKept(AWSManagedControlPlane plane, Parts parts, ClusterSnapshot snapshot) {
+    return ServiceCleanup.addTo(parts, plane);
   }
 }

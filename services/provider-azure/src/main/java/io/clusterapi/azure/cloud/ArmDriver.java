@@ -4,7 +4,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.azure.planning.ArmType;
 import io.clusterapi.azure.planning.AzureTags;
 import io.clusterapi.loop.operation.OperationFailure;
+import io.clusterapi.provider.driver.Blocker;
+import io.clusterapi.provider.driver.CloudFailure;
 import io.clusterapi.provider.driver.CloudFailure.Category;
+import io.clusterapi.provider.driver.Collateral;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.part.Account;
@@ -325,6 +328,27 @@ abstract class ArmDriver implements PartDriver {
                               ? Uni.createFrom().item(PartOutcome.gone())
                               : requestDeletion(attempt, id));
             });
+  }
+
+  /** Only a resource that may belong to somebody else is read. */
+  @Override
+  public Uni<Collateral> collateral(PartTry attempt, String id) {
+    if (!usesForeign() || attempt.request().adopted()) {
+      return Uni.createFrom().item(Collateral.NONE);
+    }
+    return isOwn(attempt, id).map(own -> own ? Collateral.NONE : Collateral.FOREIGN);
+  }
+
+  /** A deletion claims an inherited resource first. */
+  protected final Uni<Boolean> isOwn(PartTry attempt, String id) {
+    return calls
+        .get(attempt.account(), type, id)
+        .map(found -> attempt.request().unclaimed() || ours(attempt, found));
+  }
+
+  @Override
+  public final Uni<List<Blocker>> blockers(PartTry attempt, String id, CloudFailure refusal) {
+    return Uni.createFrom().item(GroupContents.findBlockers(id, refusal));
   }
 
   private Uni<PartOutcome> requestDeletion(PartTry attempt, String id) {

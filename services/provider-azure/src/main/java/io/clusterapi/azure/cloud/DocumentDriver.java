@@ -12,6 +12,8 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.provider.driver.Absences;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
+import io.clusterapi.provider.driver.CloudResource;
+import io.clusterapi.provider.driver.Collateral;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.part.PartRequest.Verb;
 import io.clusterapi.provider.part.PartWatchRequest;
@@ -19,6 +21,7 @@ import io.clusterapi.provider.part.Sighting;
 import io.clusterapi.provider.part.Sighting.Presence;
 import io.smallrye.mutiny.Uni;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -140,12 +143,41 @@ class DocumentDriver extends ArmDriver {
     if (type != ArmType.GROUP) {
       return super.holdsOthers(attempt, id);
     }
-    return calls
-        .list(attempt.account(), type, id + "/resources")
+    return GroupContents.list(calls, attempt.account(), id)
         .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
         .transform(failure -> lookingAgain(id))
         .map(contents -> contents.stream().anyMatch(resource -> keepsGroup(attempt, resource)))
         .invoke(shared -> awaitLateNeighbors(id, shared));
+  }
+
+  /** Azure deletes a group with all that {@link #holdsOthers} has listed. */
+  @Override
+  public Uni<Collateral> collateral(PartTry attempt, String id) {
+    if (type != ArmType.GROUP) {
+      return super.collateral(attempt, id);
+    }
+    return isOwn(attempt, id)
+        .flatMap(
+            own ->
+                GroupContents.list(calls, attempt.account(), id)
+                    .map(contents -> divide(attempt, id, own, contents)));
+  }
+
+  private Collateral divide(PartTry attempt, String group, boolean own, List<ObjectNode> contents) {
+    if (own && contents.stream().noneMatch(resource -> keepsGroup(attempt, resource))) {
+      return Collateral.of(contents.stream().map(GroupContents::describe).toList(), List.of());
+    }
+    Collateral left =
+        Collateral.staying(
+            contents.stream()
+                .filter(resource -> !AzureTags.isOfAnotherCluster(resource, attempt.owner()))
+                .filter(resource -> GroupContents.isOfWorkload(resource, attempt.owner().cluster()))
+                .map(GroupContents::describe)
+                .toList());
+    return own
+        ? left.withRemaining(
+            List.of(new CloudResource(kind(), group, "it contains resources of others")))
+        : left;
   }
 
   /**

@@ -1,11 +1,16 @@
 package io.clusterapi.azure.cloud;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.azure.planning.ArmType;
 import io.clusterapi.azure.planning.Params;
 import io.clusterapi.azure.planning.RoleAssignment;
+import io.clusterapi.azure.planning.aks.AksParams;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.provider.driver.CloudFailure.Category;
+import io.clusterapi.provider.driver.CloudResource;
+import io.clusterapi.provider.driver.Collateral;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.part.PartOutcome;
 import io.clusterapi.provider.part.PartRequest.Verb;
@@ -14,7 +19,9 @@ import io.smallrye.mutiny.Uni;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Creates a virtual machine. It gets the bootstrap data as custom data, and its disks are deleted
@@ -110,5 +117,30 @@ final class MachineDriver extends ArmDriver {
       attributes.put(RoleAssignment.PRINCIPAL, principal);
     }
     return attributes;
+  }
+
+  /** Azure deletes the disks that the machine was created with, and detaches those of workloads. */
+  @Override
+  public Uni<Collateral> collateral(PartTry attempt, String id) {
+    String disks = id.substring(0, ArmType.listOf(id).lastIndexOf('/')) + "/disks/";
+    JsonNode storage =
+        AksParams.read(attempt.request().parameters(), Params.Machine.class)
+            .map(machine -> machine.body().at("/properties/storageProfile"))
+            .orElseGet(MissingNode::getInstance);
+    return Uni.createFrom()
+        .item(
+            Collateral.of(
+                Stream.concat(
+                        Stream.of(storage.path("osDisk")), storage.path("dataDisks").valueStream())
+                    .filter(
+                        disk ->
+                            disk.path("deleteOption").asText().equals("Delete")
+                                && !disk.has("diffDiskSettings"))
+                    .map(
+                        disk ->
+                            new CloudResource(
+                                "Microsoft.Compute/disks", disks + disk.path("name").asText(), ""))
+                    .toList(),
+                List.of()));
   }
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.clusterapi.azure.AzureFixture;
+import io.clusterapi.azure.WorkloadResources;
 import io.clusterapi.azure.cloud.AzureCalls;
 import io.clusterapi.azure.cloud.aks.AksDrivers;
 import io.clusterapi.azure.planning.ArmType;
@@ -327,5 +328,14 @@ public class AksFixture extends AzureFixture implements ManagedFixture {
             "a tag of the cluster",
             run -> changeInAzure("tags: {team: b}"),
             run -> describe().at("/tags/team").asText().equals("a")));
+  }
+
+  @Override
+  public Planted plant(ProviderRun run) {
+    String group =
+        AzureCalls.get(calls(), LOGIN, ArmType.MANAGED_CLUSTER, CLUSTER_ID)
+            .at("/properties/nodeResourceGroup")
+            .asText();
+    return new WorkloadResources(calls(), LOGIN, group).plant();
   }
 }

@@ -145,4 +145,14 @@ final class BootDriver implements PartDriver {
         .map(message -> Sighting.broken(id, BootFailure.REASON, message))
         .orElseGet(() -> Sighting.of(id, Presence.READY, Map.of()));
   }
+
+  @Override
+  public boolean createsInConfigure() {
+    return true;
+  }
+
+  @Override
+  public boolean isResource() {
+    return false;
+  }
 }

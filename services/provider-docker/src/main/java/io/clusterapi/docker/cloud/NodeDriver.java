@@ -55,4 +55,9 @@ final class NodeDriver implements PartDriver {
   public Uni<PartOutcome> delete(PartTry attempt, String id) {
     return Uni.createFrom().item(PartOutcome.gone());
   }
+
+  @Override
+  public boolean isResource() {
+    return false;
+  }
 }

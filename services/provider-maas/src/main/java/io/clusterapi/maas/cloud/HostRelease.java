@@ -1,14 +1,18 @@
 package io.clusterapi.maas.cloud;
 
 import io.clusterapi.loop.operation.OperationFailure;
+import io.clusterapi.maas.planning.PartKinds;
 import io.clusterapi.provider.driver.Absences;
 import io.clusterapi.provider.driver.CloudFailure.Category;
+import io.clusterapi.provider.driver.CloudResource;
+import io.clusterapi.provider.driver.Collateral;
 import io.clusterapi.provider.driver.LimitedCalls;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.limit.SteadyClock;
 import io.clusterapi.provider.part.PartOutcome;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
+import java.util.List;
 
 /** Gives machines back to MAAS, each directly after a read that proves its ownership. */
 final class HostRelease {
@@ -57,6 +61,19 @@ final class HostRelease {
               }
               return done.replaceWith(PartOutcome.going(id));
             });
+  }
+
+  /** The machines that {@link #releaseAll} would release. MAAS may erase their disks. */
+  Uni<Collateral> list(PartTry attempt) {
+    return machines
+        .listAllocated(attempt)
+        .map(
+            all ->
+                Collateral.of(
+                    all.stream()
+                        .map(host -> new CloudResource(PartKinds.MACHINE, host.id(), ""))
+                        .toList(),
+                    List.of()));
   }
 
   private Uni<PartOutcome> nothingAllocated(PartTry attempt, String id) {

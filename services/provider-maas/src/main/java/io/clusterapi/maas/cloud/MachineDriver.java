@@ -4,6 +4,7 @@ import io.clusterapi.maas.planning.Params;
 import io.clusterapi.maas.planning.PartKinds;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
+import io.clusterapi.provider.driver.Collateral;
 import io.clusterapi.provider.driver.DescribedDriver;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.limit.SteadyClock;
@@ -219,5 +220,10 @@ final class MachineDriver extends DescribedDriver {
   @Override
   protected Sighting judge(PartWatchRequest part, Sighting seen) {
     return sightings.judge(part, seen);
+  }
+
+  @Override
+  public Uni<Collateral> collateral(PartTry attempt, String id) {
+    return release.list(attempt);
   }
 }

@@ -21,12 +21,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The disks of instances, which come and go with them. */
+/** The disks of instances, which come and go with them, and volumes that were created alone. */
 public final class Volumes {
   /** Types whose operations per second can be chosen. */
   private static final List<String> PROVISIONED = List.of("gp3", "io1", "io2");
 
   public void addTo(Actions actions) {
+    actions.write("CreateVolume", Volumes::createByCall);
     actions.read(
         "DescribeVolumes",
         Describing.of(
@@ -48,6 +49,29 @@ public final class Volumes {
                 "encrypted",
                 "volume-type",
                 "volumeType")));
+  }
+
+  private static ObjectNode createByCall(Call call) {
+    Map<String, String> tags = Tags.specified(call, ResourceType.VOLUME);
+    String id = Ids.next("vol-");
+    ObjectNode shown =
+        object(
+            "volumeId",
+            id,
+            "size",
+            call.parameters().number("Size").orElseThrow(() -> AwsError.missing("size")),
+            "availabilityZone",
+            call.parameters().require("AvailabilityZone"),
+            "status",
+            "available",
+            "createTime",
+            call.now().toString(),
+            "attachmentSet",
+            array(),
+            "tagSet",
+            Tags.set(tags));
+    Records.create(call, ResourceType.VOLUME, id, shown, tags);
+    return shown.deepCopy();
   }
 
   /** Makes the disks a launch asks for; the root disk is there even when it is not mentioned. */

@@ -227,8 +227,14 @@ final class Work {
     if (id.is(AzureType.AKS_CLUSTER.arm())) {
       call.children(id, AzureType.AKS_POOL).forEach(pool -> Records.delete(call, pool));
       call.children(id, AzureType.AKS_MAINTENANCE).forEach(one -> Records.delete(call, one));
-      call.find(ClusterDocument.nodeGroup(id, Fields.of(resource)))
-          .ifPresent(group -> call.transaction().delete(group.key()));
+      ArmId nodeGroup = ClusterDocument.nodeGroup(id, Fields.of(resource));
+      for (AzureType type : AzureType.values()) {
+        call.list(type.arm()).stream()
+            .filter(inside -> inside.id().startsWith(nodeGroup.key() + "/"))
+            .toList()
+            .forEach(inside -> Records.delete(call, inside));
+      }
+      call.find(nodeGroup).ifPresent(group -> call.transaction().delete(group.key()));
       hosting.follow(call, resource);
     }
     Records.delete(call, resource);

@@ -87,4 +87,14 @@ abstract class RegisteringDriver implements PartDriver {
             Map.of(),
             "Instance %s is no longer registered with the load balancer".formatted(part.id()));
   }
+
+  @Override
+  public boolean createsInConfigure() {
+    return true;
+  }
+
+  @Override
+  public boolean isResource() {
+    return false;
+  }
 }

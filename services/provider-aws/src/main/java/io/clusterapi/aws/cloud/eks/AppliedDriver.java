@@ -41,4 +41,14 @@ abstract class AppliedDriver implements PartDriver {
   public final Uni<PartOutcome> delete(PartTry attempt, String cluster) {
     return Uni.createFrom().item(PartOutcome.gone());
   }
+
+  @Override
+  public boolean createsInConfigure() {
+    return true;
+  }
+
+  @Override
+  public boolean isResource() {
+    return false;
+  }
 }

@@ -229,4 +229,14 @@ final class EksNodeRoleDriver extends EksDriver {
                             + " iam:GetInstanceProfile")
                         .formatted(profile)));
   }
+
+  @Override
+  public boolean createsInConfigure() {
+    return true;
+  }
+
+  @Override
+  public boolean isResource() {
+    return false;
+  }
 }

@@ -300,4 +300,14 @@ final class EksSettingsDriver extends EksDriver {
         .provider(provider -> provider.keyArn(settings.key()))
         .build();
   }
+
+  @Override
+  public boolean createsInConfigure() {
+    return true;
+  }
+
+  @Override
+  public boolean isResource() {
+    return false;
+  }
 }

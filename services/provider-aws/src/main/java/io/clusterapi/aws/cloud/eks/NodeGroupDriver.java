@@ -1,5 +1,8 @@
 package io.clusterapi.aws.cloud.eks;
 
+import io.clusterapi.provider.driver.CloudResource;
+import io.clusterapi.provider.driver.Collateral;
+import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.aws.cloud.client.AwsCalls;
 import io.clusterapi.aws.cloud.client.AwsFailures;
 import io.clusterapi.aws.cloud.instance.ScalingGroupDriver;
@@ -250,11 +253,22 @@ final class NodeGroupDriver extends EksDriver {
 
   /** Without names, Auto Scaling would describe all groups of the account. */
   private Uni<List<AutoScalingGroup>> groups(Account account, Nodegroup found) {
-    List<String> names =
-        Stream.ofNullable(found.resources())
-            .flatMap(resources -> resources.autoScalingGroups().stream())
-            .map(group -> group.name())
-            .toList();
+    List<String> names = groupNames(found);
     return names.isEmpty() ? Uni.createFrom().item(List.of()) : scaling.describe(account, names);
+  }
+
+  private static List<String> groupNames(Nodegroup found) {
+    return Stream.ofNullable(found.resources())
+        .flatMap(resources -> resources.autoScalingGroups().stream())
+        .map(group -> group.name())
+        .toList();
+  }
+
+  /** EKS deletes the Auto Scaling groups that it has created. */
+  @Override
+  public Uni<Collateral> collateral(PartTry attempt, String id) {
+    return describe(attempt.account(), attempt.parameters(NodeGroupParams.class), id)
+        .map(found -> groupNames(found).stream().map(name -> new CloudResource(PartKinds.SCALING_GROUP, name, "")).toList())
+        .map(groups -> Collateral.of(groups, List.of()));
   }
 }

@@ -5,7 +5,9 @@ import io.clusterapi.aws.cloud.driver.Ec2Driver;
 import io.clusterapi.aws.cloud.driver.Retagging;
 import io.clusterapi.aws.planning.Params;
 import io.clusterapi.aws.planning.PartKinds;
+import io.clusterapi.provider.driver.Blocker;
 import io.clusterapi.provider.driver.CloudException;
+import io.clusterapi.provider.driver.CloudFailure;
 import io.clusterapi.provider.driver.LimitedCalls;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.part.Account;
@@ -126,5 +128,11 @@ public final class InternetGatewayDriver extends Ec2Driver {
                     answer.internetGateways().stream()
                         .map(InternetGateway::internetGatewayId)
                         .toList()));
+  }
+
+  @Override
+  public Uni<List<Blocker>> blockers(PartTry attempt, String id, CloudFailure refusal) {
+    String vpc = attempt.input(PartKinds.KEY_VPC);
+    return new NetworkBlockers(calls, attempt, vpc).ofGateway(vpc);
   }
 }

@@ -6,6 +6,8 @@ import io.clusterapi.aws.cloud.driver.Retagging;
 import io.clusterapi.aws.cloud.driver.SharedLook;
 import io.clusterapi.aws.planning.Params;
 import io.clusterapi.aws.planning.PartKinds;
+import io.clusterapi.provider.driver.Blocker;
+import io.clusterapi.provider.driver.CloudFailure;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.PartOutcome;
@@ -106,5 +108,11 @@ public final class SecurityGroupDriver extends Ec2Driver {
                 ec2.describeSecurityGroups(r -> r.filters(AwsCalls.filter("group-id", array(ids)))))
         .map(
             answer -> ready(answer.securityGroups().stream().map(SecurityGroup::groupId).toList()));
+  }
+
+  @Override
+  public Uni<List<Blocker>> blockers(PartTry attempt, String id, CloudFailure refusal) {
+    return new NetworkBlockers(calls, attempt, attempt.input(PartKinds.KEY_VPC))
+        .ofSecurityGroup(id);
   }
 }

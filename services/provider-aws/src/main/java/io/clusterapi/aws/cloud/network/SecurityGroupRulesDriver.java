@@ -274,4 +274,14 @@ public final class SecurityGroupRulesDriver implements PartDriver {
             Map.of(),
             "The rules of security group " + part.id() + " differ from the spec");
   }
+
+  @Override
+  public boolean createsInConfigure() {
+    return true;
+  }
+
+  @Override
+  public boolean isResource() {
+    return false;
+  }
 }

@@ -2,249 +2,208 @@ package io.clusterapi.aws.cloud.network;
 
 import io.clusterapi.aws.cloud.client.AwsCalls;
 import io.clusterapi.aws.cloud.client.AwsFailures;
-import io.clusterapi.aws.planning.AwsTags;
+import io.clusterapi.aws.cloud.network.NetworkResource.Type;
+import io.clusterapi.aws.planning.ServiceCleanup;
+import io.clusterapi.model.infrastructure.aws.CleanupAnnotations;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
+import io.clusterapi.provider.driver.CloudResource;
+import io.clusterapi.provider.driver.Collateral;
 import io.clusterapi.provider.driver.LimitedCalls;
 import io.clusterapi.provider.driver.PartTry;
+import io.clusterapi.provider.part.Account;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.Set;
 import java.util.stream.Collectors;
-import software.amazon.awssdk.services.ec2.model.SecurityGroup;
-import software.amazon.awssdk.services.elasticloadbalancingv2.model.TargetGroup;
+import java.util.stream.Stream;
 
 /**
- * Removes the load balancers and security groups that the cloud controller manager made for
- * Services. Once the machines are gone nobody else would, and they keep the network from being
- * deleted. They are found by the tag with the cluster's name. The provider looks for them when part
- * of its own network is still in use, and when a cluster leaves an existing network.
+ * The load balancers, target groups and security groups that the cloud controller manager made for
+ * Services. Once the machines are gone nobody else would remove them, and they keep the network
+ * from being deleted. They are found by the tag with the cluster's name. The preview and the
+ * deletion both get their list from {@link #removable}.
  */
 final class ServiceLeftovers {
-  /** The most load balancers whose tags one call returns. */
-  private static final int BATCH = 20;
-
   /** Prefix of the names that the cloud controller manager gives its security groups. */
   private static final String GROUP = "k8s-elb-";
 
-  private final AwsCalls calls;
+  private static final Type[] ALL = {
+    Type.CLASSIC_BALANCER, Type.BALANCER, Type.TARGET_GROUP, Type.SECURITY_GROUP
+  };
 
-  ServiceLeftovers(AwsCalls calls) {
+  private final AwsCalls calls;
+  private final PartTry attempt;
+  private final String vpc;
+  private final boolean ownNetwork;
+  private final List<String> tasks;
+
+  /**
+   * @param ownNetwork whether the VPC goes with the cluster. In any other, a resource with the
+   *     cluster's tag may belong to a user
+   */
+  ServiceLeftovers(AwsCalls calls, PartTry attempt, String vpc, boolean ownNetwork) {
     this.calls = calls;
+    this.attempt = attempt;
+    this.vpc = vpc;
+    this.ownNetwork = ownNetwork;
+    this.tasks = ServiceCleanup.findTasks(attempt.request().parameters()).orElse(List.of());
   }
 
   static boolean mayHold(Throwable refusal) {
     return CloudException.is(refusal, Category.IN_USE);
   }
 
-  /** Removes everything from an existing network, where other groups may belong to a user. */
-  Uni<Void> all(PartTry attempt, String vpc) {
-    return balancers(attempt, vpc)
-        .flatMap(done -> groups(attempt, vpc, group -> group.groupName().startsWith(GROUP)));
+  Uni<Collateral> preview() {
+    return new NetworkContents(calls, attempt.account(), vpc).list(ALL).map(this::divide);
   }
 
-  /** Removes the load balancers. Their addresses in the subnets disappear some time later. */
-  Uni<Void> balancers(PartTry attempt, String vpc) {
-    return classic(attempt, vpc)
-        .flatMap(names -> left(names, batch -> classicTags(attempt, batch)))
-        .flatMap(names -> each(names, name -> deleteClassic(attempt, name)))
-        .flatMap(done -> others(attempt, vpc))
-        .flatMap(arns -> left(arns, batch -> tags(attempt, batch)))
-        .flatMap(arns -> each(arns, arn -> delete(attempt, arn)))
+  private Collateral divide(List<NetworkResource> all) {
+    List<NetworkResource> removed = removable(all);
+    return Collateral.of(
+        removed.stream().map(one -> describe(one, "")).toList(),
+        all.stream()
+            .filter(one -> !removed.contains(one) && !one.isPart() && !isOfEks(one))
+            .filter(one -> ownNetwork || one.hasTagOf(attempt))
+            .map(
+                one ->
+                    describe(
+                        one,
+                        ownNetwork && one.type() != Type.TARGET_GROUP
+                            ? "it blocks the deletion of the VPC"
+                            : ""))
+            .toList());
+  }
+
+  private static CloudResource describe(NetworkResource one, String remark) {
+    return new CloudResource(
+        one.type().kind,
+        one.id(),
+        Stream.concat(one.service().map(name -> "of Service " + name).stream(), Stream.of(remark))
+            .filter(text -> !text.isEmpty())
+            .collect(Collectors.joining("; ")));
+  }
+
+  Uni<Void> removeAll() {
+    return remove(ALL);
+  }
+
+  /** Their addresses in the subnets disappear some time later. */
+  Uni<Void> removeBalancers() {
+    return remove(Type.CLASSIC_BALANCER, Type.BALANCER, Type.TARGET_GROUP);
+  }
+
+  /** For a VPC without subnets, which has no load balancers either. */
+  Uni<Void> removeGroups() {
+    return remove(Type.TARGET_GROUP, Type.SECURITY_GROUP);
+  }
+
+  private Uni<Void> remove(Type... types) {
+    if (tasks.isEmpty()) {
+      return Uni.createFrom().voidItem();
+    }
+    return new NetworkContents(calls, attempt.account(), vpc)
+        .list(types)
+        .onItem()
+        .transformToMulti(all -> Multi.createFrom().iterable(removable(all)))
+        .onItem()
+        .transformToUniAndConcatenate(one -> LimitedCalls.unlessGone(delete(one)))
+        .onItem()
+        .ignoreAsUni()
         .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
-        .transform(failure -> changed(vpc));
+        .transform(failure -> changed());
   }
 
   // Subnets are deleted concurrently, so one deletion may remove load balancers that another has
   // just listed. Passed on as "not found", that failure would mean that the subnet is gone.
-  private static CloudException changed(String vpc) {
+  private CloudException changed() {
     return AwsFailures.exception(
         Category.NOT_YET,
         "Load balancers in %s were deleted while the provider was listing them: it will retry"
             .formatted(vpc));
   }
 
-  /** Removes the security groups of the load balancers. */
-  Uni<Void> groups(PartTry attempt, String vpc) {
-    return groups(attempt, vpc, group -> true);
+  /**
+   * Those of the VPC's resources that go with the cluster. A kept load balancer keeps what it uses.
+   */
+  List<NetworkResource> removable(List<NetworkResource> all) {
+    List<NetworkResource> kept =
+        all.stream().filter(one -> one.isBalancer() && !isRemovable(one)).toList();
+    Set<String> removed =
+        all.stream()
+            .filter(one -> one.isBalancer() && isRemovable(one))
+            .map(NetworkResource::id)
+            .collect(Collectors.toSet());
+    return all.stream()
+        .filter(
+            one ->
+                switch (one.type()) {
+                  case CLASSIC_BALANCER, BALANCER -> removed.contains(one.id());
+                  case TARGET_GROUP ->
+                      tasks.contains(CleanupAnnotations.TARGET_GROUP)
+                          && (isOfService(one)
+                              || (!one.isPart()
+                                  && !one.links().isEmpty()
+                                  && removed.containsAll(one.links())))
+                          && kept.stream()
+                              .noneMatch(balancer -> one.links().contains(balancer.id()));
+                  case SECURITY_GROUP ->
+                      tasks.contains(CleanupAnnotations.SECURITY_GROUP)
+                          && one.hasTagOf(attempt)
+                          && (ownNetwork || one.description().startsWith(GROUP))
+                          && kept.stream()
+                              .noneMatch(balancer -> balancer.links().contains(one.id()));
+                  default -> false;
+                })
+        .toList();
   }
 
-  private Uni<Void> groups(PartTry attempt, String vpc, Predicate<SecurityGroup> these) {
-    return calls
-        .ec2(
-            attempt.account(),
-            AwsCalls.READ,
-            "DescribeSecurityGroups of " + vpc,
-            ec2 ->
-                ec2.describeSecurityGroups(
-                    r ->
-                        r.filters(
-                            AwsCalls.filter("vpc-id", vpc),
-                            AwsCalls.filter("tag:" + tag(attempt), "owned"))))
-        .flatMap(
-            answer ->
-                each(
-                    answer.securityGroups().stream()
-                        .filter(these)
-                        .map(SecurityGroup::groupId)
-                        .toList(),
-                    id ->
-                        LimitedCalls.unlessGone(
-                            calls.ec2(
-                                attempt.account(),
-                                AwsCalls.WRITE,
-                                "DeleteSecurityGroup " + id,
-                                ec2 -> ec2.deleteSecurityGroup(r -> r.groupId(id))))));
+  private boolean isRemovable(NetworkResource balancer) {
+    return tasks.contains(CleanupAnnotations.LOAD_BALANCER) && isOfService(balancer);
   }
 
-  private static String tag(PartTry attempt) {
-    return new AwsTags(attempt.owner().cluster(), attempt.owner().mark(), null)
-        .kubernetesCluster()
-        .keySet()
-        .iterator()
-        .next();
+  /**
+   * Upstream keeps what lacks the name of a Service. In a VPC that is deleted, nothing can stay.
+   */
+  private boolean isOfService(NetworkResource one) {
+    return one.hasTagOf(attempt) && !one.isPart() && (ownNetwork || one.service().isPresent());
   }
 
-  private static <T> boolean isLeft(
-      PartTry attempt, List<T> tags, Function<T, String> key, Function<T, String> value) {
-    Map<String, String> all = tags.stream().collect(Collectors.toMap(key, value));
-    return "owned".equals(all.get(tag(attempt))) && !all.containsKey(AwsTags.OWNER_UID);
+  /** EKS deletes its own security group. */
+  private static boolean isOfEks(NetworkResource one) {
+    return one.tags().containsKey("aws:eks:cluster-name");
   }
 
-  // ---------------------------------------------------------------- classic
-
-  private Uni<List<String>> classic(PartTry attempt, String vpc) {
-    return calls
-        .classic(
-            attempt.account(),
-            AwsCalls.READ,
-            "DescribeLoadBalancers in " + vpc,
-            elb -> elb.describeLoadBalancers())
-        .map(
-            answer ->
-                answer.loadBalancerDescriptions().stream()
-                    .filter(one -> vpc.equals(one.vpcId()))
-                    .map(one -> one.loadBalancerName())
-                    .toList());
-  }
-
-  private Uni<List<String>> classicTags(PartTry attempt, List<String> names) {
-    return calls
-        .classic(
-            attempt.account(),
-            AwsCalls.READ,
-            "DescribeTags of load balancers",
-            elb -> elb.describeTags(r -> r.loadBalancerNames(names)))
-        .map(
-            answer ->
-                answer.tagDescriptions().stream()
-                    .filter(
-                        one -> isLeft(attempt, one.tags(), tag -> tag.key(), tag -> tag.value()))
-                    .map(one -> one.loadBalancerName())
-                    .toList());
-  }
-
-  private Uni<Void> deleteClassic(PartTry attempt, String name) {
-    return calls
-        .classic(
-            attempt.account(),
-            AwsCalls.WRITE,
-            "DeleteLoadBalancer " + name,
-            elb -> elb.deleteLoadBalancer(r -> r.loadBalancerName(name)))
-        .replaceWithVoid();
-  }
-
-  // ---------------------------------------------------------------- network and application
-
-  private Uni<List<String>> others(PartTry attempt, String vpc) {
-    return calls
-        .elb(
-            attempt.account(),
-            AwsCalls.READ,
-            "DescribeLoadBalancers in " + vpc,
-            elb -> elb.describeLoadBalancers())
-        .map(
-            answer ->
-                answer.loadBalancers().stream()
-                    .filter(one -> vpc.equals(one.vpcId()))
-                    .map(one -> one.loadBalancerArn())
-                    .toList());
-  }
-
-  private Uni<List<String>> tags(PartTry attempt, List<String> arns) {
-    return calls
-        .elb(
-            attempt.account(),
-            AwsCalls.READ,
-            "DescribeTags of load balancers",
-            elb -> elb.describeTags(r -> r.resourceArns(arns)))
-        .map(
-            answer ->
-                answer.tagDescriptions().stream()
-                    .filter(
-                        one -> isLeft(attempt, one.tags(), tag -> tag.key(), tag -> tag.value()))
-                    .map(one -> one.resourceArn())
-                    .toList());
-  }
-
-  /** Deletes a load balancer and its target groups, which could not be found afterwards. */
-  private Uni<Void> delete(PartTry attempt, String arn) {
-    return calls
-        .elb(
-            attempt.account(),
-            AwsCalls.READ,
-            "DescribeTargetGroups of " + arn,
-            elb -> elb.describeTargetGroups(r -> r.loadBalancerArn(arn)))
-        .map(answer -> answer.targetGroups().stream().map(TargetGroup::targetGroupArn).toList())
-        .call(
-            targets ->
-                calls.elb(
-                    attempt.account(),
-                    AwsCalls.WRITE,
-                    "DeleteLoadBalancer " + arn,
-                    elb -> elb.deleteLoadBalancer(r -> r.loadBalancerArn(arn))))
-        .flatMap(
-            targets ->
-                each(
-                    targets,
-                    target ->
-                        calls
-                            .elb(
-                                attempt.account(),
-                                AwsCalls.WRITE,
-                                "DeleteTargetGroup " + target,
-                                elb -> elb.deleteTargetGroup(r -> r.targetGroupArn(target)))
-                            .replaceWithVoid()));
-  }
-
-  // ---------------------------------------------------------------- common
-
-  private static Uni<List<String>> left(
-      List<String> all, Function<List<String>, Uni<List<String>>> ofThese) {
-    List<List<String>> batches = new ArrayList<>();
-    for (int from = 0; from < all.size(); from += BATCH) {
-      batches.add(all.subList(from, Math.min(from + BATCH, all.size())));
-    }
-    return Multi.createFrom()
-        .iterable(batches)
-        .onItem()
-        .transformToUniAndConcatenate(ofThese::apply)
-        .collect()
-        .asList()
-        .map(found -> found.stream().flatMap(List::stream).toList());
-  }
-
-  private static Uni<Void> each(List<String> all, Function<String, Uni<Void>> act) {
-    return Multi.createFrom()
-        .iterable(all)
-        .onItem()
-        .transformToUniAndConcatenate(one -> act.apply(one).replaceWith(one))
-        .collect()
-        .asList()
-        .replaceWithVoid();
+  private Uni<?> delete(NetworkResource one) {
+    Account account = attempt.account();
+    String id = one.id();
+    return switch (one.type()) {
+      case CLASSIC_BALANCER ->
+          calls.classic(
+              account,
+              AwsCalls.WRITE,
+              "DeleteLoadBalancer " + id,
+              elb -> elb.deleteLoadBalancer(r -> r.loadBalancerName(id)));
+      case BALANCER ->
+          calls.elb(
+              account,
+              AwsCalls.WRITE,
+              "DeleteLoadBalancer " + id,
+              elb -> elb.deleteLoadBalancer(r -> r.loadBalancerArn(id)));
+      case TARGET_GROUP ->
+          calls.elb(
+              account,
+              AwsCalls.WRITE,
+              "DeleteTargetGroup " + id,
+              elb -> elb.deleteTargetGroup(r -> r.targetGroupArn(id)));
+      case SECURITY_GROUP ->
+          calls.ec2(
+              account,
+              AwsCalls.WRITE,
+              "DeleteSecurityGroup " + id,
+              ec2 -> ec2.deleteSecurityGroup(r -> r.groupId(id)));
+      default -> throw new IllegalArgumentException("no Service has a " + one.type().noun);
+    };
   }
 }

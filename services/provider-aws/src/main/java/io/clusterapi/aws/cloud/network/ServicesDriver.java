@@ -2,6 +2,7 @@ package io.clusterapi.aws.cloud.network;
 
 import io.clusterapi.aws.cloud.client.AwsCalls;
 import io.clusterapi.aws.planning.PartKinds;
+import io.clusterapi.provider.driver.Collateral;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.part.PartOutcome;
@@ -14,10 +15,10 @@ import java.util.Optional;
  * removes what is left.
  */
 public final class ServicesDriver implements PartDriver {
-  private final ServiceLeftovers leftovers;
+  private final AwsCalls calls;
 
   public ServicesDriver(AwsCalls calls) {
-    this.leftovers = new ServiceLeftovers(calls);
+    this.calls = calls;
   }
 
   @Override
@@ -47,6 +48,23 @@ public final class ServicesDriver implements PartDriver {
 
   @Override
   public Uni<PartOutcome> delete(PartTry attempt, String id) {
-    return leftovers.all(attempt, id).map(done -> PartOutcome.gone());
+    return new ServiceLeftovers(calls, attempt, id, false)
+        .removeAll()
+        .map(done -> PartOutcome.gone());
+  }
+
+  @Override
+  public Uni<Collateral> collateral(PartTry attempt, String id) {
+    return new ServiceLeftovers(calls, attempt, id, false).preview();
+  }
+
+  @Override
+  public boolean createsInConfigure() {
+    return true;
+  }
+
+  @Override
+  public boolean isResource() {
+    return false;
   }
 }

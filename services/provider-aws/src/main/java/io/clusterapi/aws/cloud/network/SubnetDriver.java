@@ -7,6 +7,8 @@ import io.clusterapi.aws.cloud.driver.SharedLook;
 import io.clusterapi.aws.planning.Ipv6;
 import io.clusterapi.aws.planning.Params;
 import io.clusterapi.aws.planning.PartKinds;
+import io.clusterapi.provider.driver.Blocker;
+import io.clusterapi.provider.driver.CloudFailure;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.PartOutcome;
@@ -26,11 +28,10 @@ import software.amazon.awssdk.services.ec2.model.Subnet;
 /** A subnet in one zone. Its range identifies it: AWS refuses a second subnet with the same one. */
 public final class SubnetDriver extends Ec2Driver {
   private final SharedLook look;
-  private final ServiceLeftovers leftovers;
 
   public SubnetDriver(AwsCalls calls) {
     super(calls);
-    this.leftovers = new ServiceLeftovers(calls);
+
     this.look =
         SharedLook.at(
             calls,
@@ -142,8 +143,8 @@ public final class SubnetDriver extends Ec2Driver {
         .onFailure(ServiceLeftovers::mayHold)
         .recoverWithUni(
             refusal ->
-                leftovers
-                    .balancers(attempt, attempt.input(PartKinds.KEY_VPC))
+                new ServiceLeftovers(calls, attempt, attempt.input(PartKinds.KEY_VPC), true)
+                    .removeBalancers()
                     .flatMap(done -> Uni.createFrom().failure(refusal)))
         .map(done -> PartOutcome.gone());
   }
@@ -162,5 +163,10 @@ public final class SubnetDriver extends Ec2Driver {
             "DescribeSubnets",
             ec2 -> ec2.describeSubnets(r -> r.filters(AwsCalls.filter("subnet-id", array(ids)))))
         .map(answer -> ready(answer.subnets().stream().map(Subnet::subnetId).toList()));
+  }
+
+  @Override
+  public Uni<List<Blocker>> blockers(PartTry attempt, String id, CloudFailure refusal) {
+    return new NetworkBlockers(calls, attempt, attempt.input(PartKinds.KEY_VPC)).ofSubnet(id);
   }
 }

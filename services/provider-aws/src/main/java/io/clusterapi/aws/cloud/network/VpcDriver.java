@@ -7,7 +7,11 @@ import io.clusterapi.aws.cloud.driver.Retagging;
 import io.clusterapi.aws.planning.Ipv6;
 import io.clusterapi.aws.planning.Params;
 import io.clusterapi.aws.planning.PartKinds;
+import io.clusterapi.provider.driver.Blocker;
+import io.clusterapi.provider.driver.CloudException;
+import io.clusterapi.provider.driver.CloudFailure;
 import io.clusterapi.provider.driver.CloudFailure.Category;
+import io.clusterapi.provider.driver.Collateral;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.PartOutcome;
@@ -25,11 +29,9 @@ import software.amazon.awssdk.services.ec2.model.Vpc;
 
 /** A VPC with DNS names for its machines. */
 public final class VpcDriver extends Ec2Driver {
-  private final ServiceLeftovers leftovers;
 
   public VpcDriver(AwsCalls calls) {
     super(calls);
-    this.leftovers = new ServiceLeftovers(calls);
   }
 
   @Override
@@ -202,17 +204,33 @@ public final class VpcDriver extends Ec2Driver {
 
   @Override
   public Uni<PartOutcome> delete(PartTry attempt, String id) {
-    return calls
-        .ec2(
-            attempt.account(),
-            AwsCalls.WRITE,
-            "DeleteVpc " + id,
-            ec2 -> ec2.deleteVpc(r -> r.vpcId(id)))
-        .onFailure(ServiceLeftovers::mayHold)
-        .recoverWithUni(
-            refusal ->
-                leftovers.groups(attempt, id).flatMap(done -> Uni.createFrom().failure(refusal)))
+    // A target group does not block the deletion, so no refusal would reveal it. A cluster without
+    // load balancers may have a policy that cannot list them.
+    return new ServiceLeftovers(calls, attempt, id, true)
+        .removeGroups()
+        .onFailure(failure -> CloudException.is(failure, Category.UNAUTHORIZED))
+        .recoverWithNull()
+        .chain(
+            () ->
+                calls.ec2(
+                    attempt.account(),
+                    AwsCalls.WRITE,
+                    "DeleteVpc " + id,
+                    ec2 -> ec2.deleteVpc(r -> r.vpcId(id))))
         .map(done -> PartOutcome.gone());
+  }
+
+  /** For an existing VPC, {@link ServicesDriver} lists what is destroyed. */
+  @Override
+  public Uni<Collateral> collateral(PartTry attempt, String id) {
+    return new ServiceLeftovers(calls, attempt, id, !attempt.request().adopted())
+        .preview()
+        .flatMap(found -> RemainingVolumes.addTo(found, calls, attempt));
+  }
+
+  @Override
+  public Uni<List<Blocker>> blockers(PartTry attempt, String id, CloudFailure refusal) {
+    return new NetworkBlockers(calls, attempt, id).ofVpc(id);
   }
 
   @Override

@@ -9,6 +9,8 @@ import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.aws.planning.Regions;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
+import io.clusterapi.provider.driver.CloudResource;
+import io.clusterapi.provider.driver.Collateral;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.part.Account;
@@ -276,6 +278,25 @@ public final class BucketDriver implements PartDriver {
                 .chain(marks -> leave(account, mark, !marks.isEmpty()))
             : deleteMark(account, mark);
     return steps.replaceWith(PartOutcome.gone());
+  }
+
+  /** The part's own resource is its mark. The bucket goes with the last mark. */
+  @Override
+  public Uni<Collateral> collateral(PartTry attempt, String id) {
+    ObjectPath mark = ObjectPath.parse(id);
+    if (!isOwned(mark)) {
+      return Uni.createFrom().item(Collateral.NONE);
+    }
+    return listMarks(attempt.account(), mark.bucket())
+        .map(
+            marks ->
+                marks.keySet().stream().allMatch(mark.key()::equals)
+                    ? Collateral.of(
+                        List.of(
+                            new CloudResource(
+                                kind(), mark.bucket(), "unless it has objects of others")),
+                        List.of())
+                    : Collateral.NONE);
   }
 
   /**

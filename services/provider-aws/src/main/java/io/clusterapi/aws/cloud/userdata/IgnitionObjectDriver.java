@@ -119,4 +119,9 @@ public final class IgnitionObjectDriver implements PartDriver {
         .recoverWithNull()
         .replaceWith(PartOutcome.gone());
   }
+
+  @Override
+  public boolean createsInConfigure() {
+    return true;
+  }
 }

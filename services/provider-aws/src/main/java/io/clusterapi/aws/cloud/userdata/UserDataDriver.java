@@ -6,6 +6,8 @@ import io.clusterapi.aws.planning.Params;
 import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.aws.planning.SecretBackend;
 import io.clusterapi.provider.driver.CloudFailure.Category;
+import io.clusterapi.provider.driver.CloudResource;
+import io.clusterapi.provider.driver.Collateral;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.part.PartOutcome;
@@ -14,6 +16,7 @@ import io.clusterapi.provider.secret.BootstrapData;
 import io.clusterapi.provider.secret.IgnitionData;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -141,15 +144,28 @@ public final class UserDataDriver implements PartDriver {
    */
   @Override
   public Uni<PartOutcome> delete(PartTry attempt, String id) {
-    SecretBackend backend = SecretBackend.holding(id);
     return Multi.createFrom()
-        .iterable(IntStream.range(0, secrets(id)).boxed().toList())
+        .iterable(names(id))
         .onItem()
         .transformToUniAndConcatenate(
-            i -> store(backend).delete(attempt.account(), backend.name(prefix(id), i)))
+            name -> store(SecretBackend.holding(id)).delete(attempt.account(), name))
         .onItem()
         .ignoreAsUni()
         .map(done -> PartOutcome.gone());
+  }
+
+  @Override
+  public Uni<Collateral> collateral(PartTry attempt, String id) {
+    return Uni.createFrom()
+        .item(
+            Collateral.consistingOf(
+                names(id).stream().map(name -> new CloudResource(kind(), name, "")).toList()));
+  }
+
+  private static List<String> names(String id) {
+    return IntStream.range(0, secrets(id))
+        .mapToObj(i -> SecretBackend.holding(id).name(prefix(id), i))
+        .toList();
   }
 
   private ChunkStore store(SecretBackend backend) {
@@ -157,5 +173,10 @@ public final class UserDataDriver implements PartDriver {
       case SECRETS_MANAGER -> new SecretsManagerChunks(calls);
       case PARAMETER_STORE -> new ParameterStoreChunks(calls);
     };
+  }
+
+  @Override
+  public boolean createsInConfigure() {
+    return true;
   }
 }

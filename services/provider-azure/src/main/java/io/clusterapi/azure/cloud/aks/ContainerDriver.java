@@ -2,14 +2,17 @@ package io.clusterapi.azure.cloud.aks;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.azure.cloud.ArmCalls;
+import io.clusterapi.azure.cloud.GroupContents;
 import io.clusterapi.azure.planning.ArmType;
 import io.clusterapi.provider.driver.Absences;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
+import io.clusterapi.provider.driver.Collateral;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.part.Account;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -36,9 +39,7 @@ final class ContainerDriver extends EmbeddedDriver {
   @Override
   protected Uni<Boolean> holdsOthers(PartTry attempt, String id, ObjectNode found) {
     Uni<Boolean> filled =
-        type == ArmType.NETWORK
-            ? Uni.createFrom().item(!found.at("/properties/subnets").isEmpty())
-            : hasResources(attempt.account(), id);
+        contents(attempt, id, found).map(contents -> !contents.keptBy().isEmpty());
     return filled.invoke(
         answer -> {
           absences.found(id + " " + !answer);
@@ -48,17 +49,32 @@ final class ContainerDriver extends EmbeddedDriver {
         });
   }
 
-  private Uni<Boolean> hasResources(Account account, String group) {
-    return calls
-        .list(account, type, group + "/resources")
+  @Override
+  protected Uni<Collateral> contents(PartTry attempt, String id, ObjectNode found) {
+    Uni<List<String>> contents =
+        type == ArmType.NETWORK
+            ? Uni.createFrom()
+                .item(
+                    found
+                        .at("/properties/subnets")
+                        .valueStream()
+                        .map(subnet -> subnet.path("id").asText())
+                        .toList())
+            : listResources(attempt.account(), id);
+    return contents.map(Collateral::keptBy);
+  }
+
+  private Uni<List<String>> listResources(Account account, String group) {
+    return GroupContents.list(calls, account, group)
         .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
         .transform(failure -> lookingAgain(group))
         .onItem()
         .transformToMulti(all -> Multi.createFrom().iterable(all))
         .select()
         .when(resource -> exists(account, resource))
-        .toUni()
-        .map(Objects::nonNull);
+        .map(resource -> resource.path("id").asText())
+        .collect()
+        .asList();
   }
 
   /**

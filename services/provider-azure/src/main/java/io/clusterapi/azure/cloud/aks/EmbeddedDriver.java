@@ -17,6 +17,7 @@ import io.clusterapi.provider.driver.Absences;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure;
 import io.clusterapi.provider.driver.CloudFailure.Category;
+import io.clusterapi.provider.driver.Collateral;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.part.Account;
@@ -231,20 +232,7 @@ abstract class EmbeddedDriver implements PartDriver {
 
   @Override
   public final Uni<PartOutcome> delete(PartTry attempt, String known) {
-    AksParams.Resource wanted =
-        AksParams.read(attempt.request().parameters(), AksParams.Resource.class)
-            .orElseGet(
-                () ->
-                    new AksParams.Resource(
-                        known,
-                        Mapper.json().createObjectNode(),
-                        Policy.MANAGE,
-                        false,
-                        false,
-                        "",
-                        "",
-                        null,
-                        null));
+    AksParams.Resource wanted = applied(attempt, known);
     String id = wanted.id();
     Uni<PartOutcome> left = Uni.createFrom().item(PartOutcome.gone());
     if (wanted.policy() != Policy.MANAGE) {
@@ -280,6 +268,42 @@ abstract class EmbeddedDriver implements PartDriver {
                     && Set.of("SubscriptionNotFound", "InvalidSubscriptionId")
                         .contains(cloud.failure().code()))
         .recoverWithUni(left);
+  }
+
+  private static AksParams.Resource applied(PartTry attempt, String id) {
+    return AksParams.read(attempt.request().parameters(), AksParams.Resource.class)
+        .orElseGet(
+            () ->
+                new AksParams.Resource(
+                    id,
+                    Mapper.json().createObjectNode(),
+                    Policy.MANAGE,
+                    false,
+                    false,
+                    "",
+                    "",
+                    null,
+                    null));
+  }
+
+  @Override
+  public final Uni<Collateral> collateral(PartTry attempt, String id) {
+    AksParams.Resource wanted = applied(attempt, id);
+    Uni<Collateral> left = Uni.createFrom().item(Collateral.FOREIGN);
+    if (wanted.policy() != Policy.MANAGE) {
+      return left;
+    }
+    return calls
+        .get(attempt.account(), type, id)
+        .flatMap(
+            found ->
+                owns(attempt, wanted, found)
+                    .flatMap(own -> own ? contents(attempt, id, found) : left));
+  }
+
+  /** What goes with a resource of this owner, or keeps it. */
+  protected Uni<Collateral> contents(PartTry attempt, String id, ObjectNode found) {
+    return Uni.createFrom().item(Collateral.NONE);
   }
 
   private static PartOutcome accepted(String id, ArmAnswer deletion) {
@@ -464,5 +488,10 @@ abstract class EmbeddedDriver implements PartDriver {
             "%s exists and does not belong to this object. To use it as it is, give its entry the annotation serviceoperator.azure.com/reconcile-policy: skip. Otherwise choose another name"
                 .formatted(id))
         : AzureFailures.taken(id, found);
+  }
+
+  @Override
+  public boolean createsInConfigure() {
+    return true;
   }
 }

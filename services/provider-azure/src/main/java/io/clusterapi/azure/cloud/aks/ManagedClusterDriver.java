@@ -4,11 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.azure.cloud.ArmCalls;
 import io.clusterapi.azure.cloud.AzureFailures;
+import io.clusterapi.azure.cloud.GroupContents;
 import io.clusterapi.azure.planning.ArmType;
 import io.clusterapi.azure.planning.aks.AksParams;
 import io.clusterapi.azure.planning.aks.ArmDifferences;
 import io.clusterapi.azure.planning.aks.UpgradePath;
 import io.clusterapi.provider.driver.CloudFailure.Category;
+import io.clusterapi.provider.driver.CloudResource;
+import io.clusterapi.provider.driver.Collateral;
 import io.clusterapi.provider.driver.PartTry;
 import io.smallrye.mutiny.Uni;
 import java.util.HashMap;
@@ -16,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** An AKS cluster. Only its creation sends pools, and its version only rises. */
 public final class ManagedClusterDriver extends EmbeddedDriver {
@@ -121,6 +125,24 @@ public final class ManagedClusterDriver extends EmbeddedDriver {
       all.put(AksParams.VERSION, running(found));
     }
     return all;
+  }
+
+  /** AKS deletes its node resource group, which has the disks and addresses of the workloads. */
+  @Override
+  protected Uni<Collateral> contents(PartTry attempt, String id, ObjectNode found) {
+    String name = found.at("/properties/nodeResourceGroup").asText();
+    String group = id.replaceFirst("(?i)(/resourceGroups/).*", "$1") + name;
+    return GroupContents.list(calls, attempt.account(), group)
+        .map(
+            contents ->
+                Collateral.of(
+                    Stream.concat(
+                            Stream.of(
+                                new CloudResource(
+                                    ArmType.GROUP.part(), group, "the node resource group")),
+                            contents.stream().map(GroupContents::describe))
+                        .toList(),
+                    List.of()));
   }
 
   static boolean hasLocalAccounts(ObjectNode found) {

@@ -4,6 +4,7 @@ import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.provider.driver.Absences;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
+import io.clusterapi.provider.driver.Collateral;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.limit.SteadyClock;
@@ -299,5 +300,11 @@ public final class MachineDriver implements PartDriver {
   public Set<String> incidentalAttributes() {
     return Set.of(
         "host", Observation.HOST_NAME, "object", "networks", PartKinds.ON_ANOTHER_VCENTER);
+  }
+
+  @Override
+  public Uni<Collateral> collateral(PartTry attempt, String id) {
+    return machine(attempt.account(), id)
+        .map(found -> AttachedDisks.of(found.map(VirtualMachine::disks).orElse(List.of())));
   }
 }

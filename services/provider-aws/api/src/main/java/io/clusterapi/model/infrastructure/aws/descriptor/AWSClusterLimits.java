@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.admission.Problems;
 import io.clusterapi.model.admission.Trees;
+import io.clusterapi.model.infrastructure.aws.CleanupAnnotations;
 import io.clusterapi.model.infrastructure.aws.Partitions;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +35,7 @@ public final class AWSClusterLimits {
     if (isManagedElsewhere(object)) {
       return;
     }
+    CleanupAnnotations.warn(object, problems);
     boolean made = existing.filter(AWSSubnetRules::hasMadeVpc).isPresent();
     UnsupportedValue.refuseNew(
         object, existing, "spec", one -> find(one.path("spec"), eks, made), problems);

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.move.MovingObjects;
 import io.clusterapi.model.move.UpstreamLayout;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -51,6 +52,23 @@ final class AzureLayout implements UpstreamLayout {
   public boolean isDetached(JsonNode companion) {
     return Set.of("skip", "detach-on-delete")
         .contains(annotation(companion, "serviceoperator.azure.com/reconcile-policy"));
+  }
+
+  /** Upstream saves the policy in an annotation of its own while the cluster is paused. */
+  @Override
+  public Optional<String> findLostRetention(JsonNode companion) {
+    return Stream.of(
+            "serviceoperator.azure.com/reconcile-policy",
+            "sigs.k8s.io/cluster-api-provider-azure-pre-pause-reconcile-policy")
+        .map(key -> annotation(companion, key))
+        .filter("detach-on-delete"::equals)
+        .findFirst()
+        .map(
+            policy ->
+                ("%s has the policy %s, which does not move. Its resource will be deleted with the"
+                        + " cluster. To keep a resource group or a network, remove its tag"
+                        + " sigs.k8s.io_cluster-api-provider-azure_cluster_NAME before the migration.")
+                    .formatted(MovingObjects.key(companion), policy));
   }
 
   /** Upstream labels the azure.json that it keeps current. From now on, the provider does that. */

@@ -1,0 +1,51 @@
+package io.clusterapi.model.admission;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.model.Kind;
+import io.clusterapi.model.Schemas;
+import java.util.Map;
+import java.util.Optional;
+
+/** Warns of upstream's annotations that keep cloud resources, where they keep nothing here. */
+final class RetentionAnnotations {
+  private static final String CLEANUP_OF_AWS = "aws.cluster.x-k8s.io/external-resource-";
+  private static final String POLICY_OF_AZURE = "serviceoperator.azure.com/reconcile-policy";
+  private static final String CHECK_OF_VSPHERE = "delete.check.vmoperator.vmware.com/";
+
+  private RetentionAnnotations() {}
+
+  static void warn(Kind kind, JsonNode annotations, Problems problems) {
+    for (Map.Entry<String, JsonNode> annotation : annotations.properties()) {
+      findAdvice(kind, annotation.getKey(), annotation.getValue().asText())
+          .ifPresent(
+              advice ->
+                  problems.warn(
+                      "metadata.annotations[%s] keeps no cloud resource on this %s: %s"
+                          .formatted(annotation.getKey(), kind.kind(), advice)));
+    }
+  }
+
+  private static Optional<String> findAdvice(Kind kind, String key, String value) {
+    if (key.startsWith(CLEANUP_OF_AWS) && !declaresAwsNetwork(kind)) {
+      return Optional.of("set it on the AWSCluster, or on the control plane of a managed cluster");
+    }
+    if (key.startsWith(POLICY_OF_AZURE) && !value.equals("manage")) {
+      return Optional.of(
+          "it applies only to an entry of spec.resources. To keep a resource group or a network,"
+              + " create it before the cluster");
+    }
+    if (key.startsWith(CHECK_OF_VSPHERE)) {
+      return Optional.of(
+          "to delay the deletion of a VM, give its Machine an annotation with the prefix"
+              + " pre-terminate.delete.hook.machine.cluster.x-k8s.io");
+    }
+    return Optional.empty();
+  }
+
+  private static boolean declaresAwsNetwork(Kind kind) {
+    return Schemas.of(kind)
+        .document()
+        .at("/properties/spec/properties/network/properties")
+        .has("vpc");
+  }
+}
