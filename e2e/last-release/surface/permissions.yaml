@@ -82,7 +82,7 @@ aws-addons:
   base:
     required: []
   cloud-controller:
-    required: ['ec2:AuthorizeSecurityGroupIngress', 'ec2:CreateSecurityGroup', 'ec2:CreateTags', 'ec2:CreateTags arn:*:ec2:*:*:security-group/*', 'ec2:DeleteSecurityGroup', 'ec2:DescribeAvailabilityZones', 'ec2:DescribeInstanceTopology',
+    required: ['ec2:AuthorizeSecurityGroupIngress', 'ec2:CreateSecurityGroup', 'ec2:CreateTags', 'ec2:DeleteSecurityGroup', 'ec2:DescribeAvailabilityZones', 'ec2:DescribeInstanceTopology',
       'ec2:DescribeInstances', 'ec2:DescribeRegions', 'ec2:DescribeRouteTables', 'ec2:DescribeSecurityGroups', 'ec2:DescribeSubnets', 'ec2:DescribeVpcs', 'ec2:RevokeSecurityGroupIngress',
       'elasticloadbalancing:AddTags', 'elasticloadbalancing:ApplySecurityGroupsToLoadBalancer', 'elasticloadbalancing:AttachLoadBalancerToSubnets', 'elasticloadbalancing:ConfigureHealthCheck',
       'elasticloadbalancing:CreateListener', 'elasticloadbalancing:CreateLoadBalancer', 'elasticloadbalancing:CreateLoadBalancerListeners', 'elasticloadbalancing:CreateLoadBalancerPolicy',
@@ -94,8 +94,7 @@ aws-addons:
       'elasticloadbalancing:RegisterTargets', 'elasticloadbalancing:SetLoadBalancerPoliciesForBackendServer', 'elasticloadbalancing:SetLoadBalancerPoliciesOfListener']
   required: [base for any manifest, cloud-controller for chartName=aws-cloud-controller-manager, volumes for chartName=aws-ebs-csi-driver]
   volumes:
-    required: ['ec2:AttachVolume', 'ec2:CreateTags', 'ec2:CreateTags arn:*:ec2:*:*:volume/* StringEquals/ec2:CreateAction=CreateVolume', 'ec2:CreateVolume', 'ec2:DeleteVolume',
-      'ec2:DeleteVolume arn:*:ec2:*:*:volume/* StringEquals/ec2:ResourceTag/ebs.csi.aws.com/cluster=true', 'ec2:DescribeAvailabilityZones', 'ec2:DescribeInstanceTypes', 'ec2:DescribeInstances',
+    required: ['ec2:AttachVolume', 'ec2:CreateTags', 'ec2:CreateVolume', 'ec2:DeleteVolume', 'ec2:DescribeAvailabilityZones', 'ec2:DescribeInstanceTypes', 'ec2:DescribeInstances',
       'ec2:DescribeSnapshots', 'ec2:DescribeVolumeStatus', 'ec2:DescribeVolumes', 'ec2:DescribeVolumesModifications', 'ec2:DetachVolume', 'ec2:ModifyVolume']
 azure:
   aks:

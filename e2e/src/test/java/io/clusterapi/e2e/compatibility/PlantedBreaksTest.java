@@ -84,6 +84,8 @@ class PlantedBreaksTest {
       [private-dns] &machines | [private-dns] | newly requires private-dns for type=Internal
       [bucket] | [new] placementGroupName;ec2:New;[bucket] |
       ec2:GetConsoleOutput | ; |
+      ec2:GetConsoleOutput | ec2:GetConsoleOutput arn:*:ec2:*:*:instance/* |
+      ec2:GetConsoleOutput | ec2:New arn:*:ec2:*:*:instance/* | aws base: newly requires ec2:New
       """)
   void aNewRequiredPermission(String from, String to, String expected) {
     ObjectNode fields = ApiSurface.fields();

@@ -28,12 +28,20 @@ final class SurfaceComparison {
       } else if (before.isObject()) {
         breaks.add(child + ": removed");
       } else if (key.equals("required")) {
-        subtract(after, before).forEach(item -> breaks.add(path + ": newly requires " + item));
+        subtract(after, before).stream()
+            .filter(item -> !narrowsPermission(item, before))
+            .forEach(item -> breaks.add(path + ": newly requires " + item));
       } else if (!after.isObject() && !isCompatible(key, before, after)) {
         breaks.add("%s: %s changed from %s to %s".formatted(path, key, show(before), show(after)));
       }
     }
     return breaks;
+  }
+
+  /** A policy that allows an action everywhere also allows it on some resources. */
+  private static boolean narrowsPermission(String item, JsonNode released) {
+    String action = item.split(" ", 2)[0];
+    return action.contains(":") && released.valueStream().anyMatch(one -> one.asText().equals(action));
   }
 
   private static boolean isCompatible(String key, JsonNode before, JsonNode after) {
