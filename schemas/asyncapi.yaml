@@ -1424,6 +1424,10 @@ components:
               type: boolean
               doc: "Nothing shows that etcd takes writes: the Lease of kube-controller-manager is not renewed, or cannot be read."
               default: false
+            - name: certificateExpired
+              type: boolean
+              doc: The connection fails because the server's certificate has expired; always false from releases up to 0.7.
+              default: false
     NodeObserved:
       name: io.clusterapi.events.NodeObserved
       title: NodeObserved
@@ -4200,6 +4204,10 @@ components:
                       default: 0
               doc: Conditions.
               default: []
+            - name: lost
+              type: boolean
+              doc: The instances of all its Machines are gone; always false from releases up to 0.7.
+              default: false
     ControlPlaneMachinesObserved:
       name: io.clusterapi.events.ControlPlaneMachinesObserved
       title: ControlPlaneMachinesObserved

@@ -400,6 +400,11 @@ spec:
                   description: "Conditions of the object, one for each type."
                   items:
                     properties:
+                      cause:
+                        additionalProperties:
+                          type: string
+                        description: "Details for programs, where one reason covers several states."
+                        type: object
                       lastTransitionTime:
                         description: Time of the last change of status.
                         format: date-time

@@ -139,6 +139,11 @@ spec:
                         maxLength: 316
                         pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
                         type: string
+                      cause:
+                        additionalProperties:
+                          type: string
+                        description: "Details for programs, where one reason covers several states."
+                        type: object
                     required:
                       - lastTransitionTime
                       - message

@@ -129,6 +129,11 @@ spec:
                         maxLength: 316
                         pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
                         type: string
+                      cause:
+                        additionalProperties:
+                          type: string
+                        description: "Details for programs, where one reason covers several states."
+                        type: object
                     required:
                       - lastTransitionTime
                       - message
@@ -171,6 +176,9 @@ spec:
                           - Unknown
                           - Failed
                         type: string
+                      retryable:
+                        description: True if a later check may settle an unknown result.
+                        type: boolean
                       waived:
                         description: Whether the Cluster's annotation waive-preflight names the check.
                         type: boolean

@@ -172,6 +172,11 @@ spec:
                         maxLength: 316
                         pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
                         type: string
+                      cause:
+                        additionalProperties:
+                          type: string
+                        description: "Details for programs, where one reason covers several states."
+                        type: object
                     required:
                       - lastTransitionTime
                       - message
@@ -194,6 +199,11 @@ spec:
                           description: "Conditions of the object, one for each type."
                           items:
                             properties:
+                              cause:
+                                additionalProperties:
+                                  type: string
+                                description: "Details for programs, where one reason covers several states."
+                                type: object
                               lastTransitionTime:
                                 description: Time of the last change of status.
                                 format: date-time

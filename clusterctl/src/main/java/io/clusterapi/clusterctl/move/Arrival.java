@@ -43,6 +43,7 @@ final class Arrival {
   private final MovePlan plan;
   private final List<MoveEntry> missing = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
+  private final Set<String> namespaceNotes = new HashSet<>();
   private final List<String> problems = new ArrayList<>();
 
   private Arrival(Store source, Plane target, MovePlan plan) {
@@ -70,6 +71,11 @@ final class Arrival {
   /** Notes for the user about objects that the target already has, and files that it lacks. */
   List<String> notes() {
     return notes;
+  }
+
+  /** The notes for a target that is expected to have the namespaces already. */
+  List<String> notesWithoutNamespaces() {
+    return notes.stream().filter(note -> !namespaceNotes.contains(note)).toList();
   }
 
   /** Copies, and checks that the target has everything. */
@@ -288,7 +294,11 @@ final class Arrival {
               + " resolves to a different chart version in the target.\nSet the same version in"
               + " spec.version on both sides.");
     } else if (declared(source, entry).equals(declared(target, found))) {
-      notes.add("  " + entry.key() + ": the target already has an identical copy");
+      String note = "  " + entry.key() + ": the target already has an identical copy";
+      notes.add(note);
+      if (entry.kind().equals("Namespace")) {
+        namespaceNotes.add(note);
+      }
     } else {
       reportOtherContent(entry);
     }

@@ -88,9 +88,7 @@ public final class PlaneRestore {
   private Move begin(Plane target, Consumer<ObjectNode> declare) {
     requireEmpty(target);
     try {
-      Arrival.checked(archive, target, archive.plan()).notes().stream()
-          .filter(note -> !note.strip().startsWith("Namespace "))
-          .forEach(out);
+      Arrival.checked(archive, target, archive.plan()).notesWithoutNamespaces().forEach(out);
     } catch (Refusal refusal) {
       throw refusal.reworded("The backup cannot be restored:", "Nothing was changed.");
     }

@@ -10,8 +10,11 @@ final class Refusal extends Failure {
   private static final int MOST_SHOWN = 20;
   private static final String HEADING = "The clusters cannot move:";
 
-  private Refusal(String what) {
-    super(what, "Nothing was moved.");
+  private final String problems;
+
+  private Refusal(String problems) {
+    super(HEADING + problems, "Nothing was moved.");
+    this.problems = problems;
   }
 
   /** Throws if there are problems. Each names its object and what to do. */
@@ -25,12 +28,12 @@ final class Refusal extends Failure {
           problems.stream()
               .limit(MOST_SHOWN)
               .map(problem -> "\n- " + problem.replace("\n", "\n  "))
-              .collect(Collectors.joining("", HEADING, more)));
+              .collect(Collectors.joining("", "", more)));
     }
   }
 
   /** The same problems, for a command that is no move. */
   Failure reworded(String heading, String next) {
-    return new Failure(heading + getMessage().substring(HEADING.length()), next);
+    return new Failure(heading + problems, next);
   }
 }

@@ -7,11 +7,11 @@ import io.clusterapi.clusterctl.OperationObjects;
 import io.clusterapi.clusterctl.tree.ClusterObjects;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.OperationKinds;
+import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.operations.Progress;
 import io.clusterapi.model.waiting.Cause;
 import io.clusterapi.model.waiting.Need;
-import io.clusterapi.model.waiting.Phrases;
 import io.clusterapi.model.waiting.Wait;
 import java.time.Duration;
 import java.time.Instant;
@@ -106,9 +106,10 @@ public record OperationClient(ApiClient api, String namespace, String cluster) {
         object ->
             !object.has("status")
                 || (object.at("/status/phase").asText().equals("Checking")
-                    && !OperationObjects.progress(object)
-                        .message()
-                        .startsWith(Phrases.AWAITS_VERSION)));
+                    && ConditionCause.find(
+                            StatusConditions.find(object, "Reconciling"),
+                            ConditionCause.Code.VersionPending)
+                        .isEmpty()));
   }
 
   private ObjectNode await(

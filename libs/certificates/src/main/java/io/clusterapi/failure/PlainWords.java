@@ -44,6 +44,7 @@ public final class PlainWords {
   /** These tell their cause only in the words of the operating system or of Vert.x. */
   private static final String TRANSPORT = "IOException VertxException NoStackTraceThrowable";
 
+  private static final String EXPIRED = "TLS failed: the server's certificate has expired";
   private static final String TLS = "SSLException GeneralSecurityException";
   private static final String DATABASE = "PgException SQLException";
 
@@ -78,7 +79,7 @@ public final class PlainWords {
           cause("permission denied", "IOException", "permission denied"),
           cause("it is a directory", "IOException", "is a directory"),
           cause("the text is not UTF-8", "CharacterCodingException"),
-          cause("TLS failed: the server's certificate has expired", "CertificateExpiredException"),
+          cause(EXPIRED, "CertificateExpiredException"),
           cause(
               "TLS failed: the server's certificate is not valid yet",
               "CertificateNotYetValidException"),
@@ -147,6 +148,10 @@ public final class PlainWords {
   /** Whether any library reports a timeout in this failure or its causes. */
   public static boolean isTimeout(Throwable failure) {
     return known(failure).filter(TIMEOUT::equals).isPresent();
+  }
+
+  public static boolean isExpiredCertificate(Throwable failure) {
+    return known(failure).filter(EXPIRED::equals).isPresent();
   }
 
   /** The cause in fixed words, which quote nothing; empty if it is none of the usual causes. */

@@ -82,11 +82,10 @@ final class Answers implements AutoCloseable {
                 ? Complaints.of(question, site, failure, mayRefuse, rightsRemedy)
                 : broken(question, e.getCause()));
       } catch (TimeoutException e) {
-        return List.of(
-            question.unknown("Not checked. The cloud did not answer in time", Complaints.AGAIN));
+        return List.of(question.inconclusive("Not checked. The cloud did not answer in time"));
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
-        return List.of(question.unknown("The provider is stopping", Complaints.AGAIN));
+        return List.of(question.inconclusive("The provider is stopping"));
       }
     };
   }

@@ -5,6 +5,7 @@ import io.clusterapi.loop.credential.Logins;
 import io.clusterapi.loop.operation.FailedCall;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.operation.Receipt;
+import io.clusterapi.model.check.Diagnosis;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
@@ -26,6 +27,11 @@ public final class CloudException extends RuntimeException {
     super(failure.message(), cause);
     this.failure = failure;
     this.receipt = receipt;
+  }
+
+  /** A failure that the provider has found itself, so it has no code of the cloud. */
+  public static CloudException of(CloudFailure.Category category, Diagnosis diagnosis) {
+    return new CloudException(new CloudFailure(category, "", diagnosis, Optional.empty()), null);
   }
 
   /** This refusal of credentials with the request IDs of the server's answer, if it has one. */
@@ -56,7 +62,8 @@ public final class CloudException extends RuntimeException {
 
   CloudException retryingAfter(Duration pause) {
     return new CloudException(
-        new CloudFailure(failure.category(), failure.code(), failure.message(), Optional.of(pause)),
+        new CloudFailure(
+            failure.category(), failure.code(), failure.diagnosis(), Optional.of(pause)),
         receipt,
         getCause());
   }

@@ -2,6 +2,7 @@ package io.clusterapi.provider.driver;
 
 import io.clusterapi.loop.credential.Logins;
 import io.clusterapi.loop.operation.OperationFailure;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.provider.part.PartGraph;
 import java.time.Duration;
 import java.util.Optional;
@@ -13,11 +14,11 @@ import java.util.regex.Pattern;
  *
  * @param category what it means
  * @param code the cloud's own code, for people who look it up
- * @param message a sentence with what was expected, what was found and what to do; no secrets
+ * @param diagnosis what was expected, what was found and what to do; no secrets
  * @param retryAfter when the cloud said to try again
  */
 public record CloudFailure(
-    Category category, String code, String message, Optional<Duration> retryAfter) {
+    Category category, String code, Diagnosis diagnosis, Optional<Duration> retryAfter) {
 
   /**
    * Words that differ in each answer: of Entra ID, of Azure's storage and services, of an AWS
@@ -28,6 +29,16 @@ public record CloudFailure(
           "(?i)[,;]?\\s?\\s?\\b(?:(?:trace|correlation|(?:extended )?request|activity|(?:the )?tracking) ?id(?::| is) ?'?[\\w+/=-]{16,}+'?\\.?"
               + "|time(?:stamp)?: ?\\d{4}-[\\d:. T-]{14,30}Z"
               + "|encoded authorization failure message: \\S++)");
+
+  /** A failure without a known field or fix, such as one in the cloud's own words. */
+  public CloudFailure(
+      Category category, String code, String message, Optional<Duration> retryAfter) {
+    this(category, code, Diagnosis.of(message), retryAfter);
+  }
+
+  public String message() {
+    return diagnosis.message();
+  }
 
   /** A message that stays the same while the failure lasts. Conditions must not flap. */
   public static String withoutRequestIds(String message) {
@@ -113,7 +124,7 @@ public record CloudFailure(
   }
 
   private String text() {
-    String steady = withoutRequestIds(message);
+    String steady = withoutRequestIds(message());
     return code.isEmpty() ? steady : steady + " (" + code + ")";
   }
 }

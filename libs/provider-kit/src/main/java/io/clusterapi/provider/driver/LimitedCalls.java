@@ -257,7 +257,7 @@ public final class LimitedCalls {
     CloudFailure said = classify.apply(action, failure).failure();
     return said.category() == Category.NOT_FOUND
         ? new CloudException(
-            new CloudFailure(Category.NOT_YET, said.code(), said.message(), said.retryAfter()),
+            new CloudFailure(Category.NOT_YET, said.code(), said.diagnosis(), said.retryAfter()),
             failure)
         : failure;
   }

@@ -1,5 +1,6 @@
 package io.clusterapi.provider.lifecycle;
 
+import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.model.core.V1Beta1Condition;
 import io.clusterapi.provider.boot.BootFailure;
 import io.clusterapi.provider.boot.BootWatch;
@@ -60,6 +61,16 @@ public final class V1Beta1Conditions {
 
   public V1Beta1Conditions isFalse(String type, Severity severity, String reason, String message) {
     return set(type, "False", severity.name(), reason, message);
+  }
+
+  /** Gives a cause to a condition that has just been set with a message. */
+  public V1Beta1Conditions addCause(String type, ConditionCause.Code code, String subject) {
+    conditions.stream()
+        .filter(condition -> condition.type.equals(type))
+        .forEach(
+            condition ->
+                condition.cause = new ConditionCause(code, subject, condition.message).toMap());
+    return this;
   }
 
   /** Shows why the host's boot failed, for as long as the parts have such a reading. */

@@ -24,4 +24,9 @@ public record FieldRef(String kind, String name, String path) {
   public Finding unknown(String subject, String found, String remedy) {
     return new Finding(Result.UNKNOWN, subject, kind, name, path, found, remedy);
   }
+
+  /** An unknown result that a later check may settle. */
+  public Finding inconclusive(String subject, String found) {
+    return new Finding(Result.UNKNOWN, subject, kind, name, path, found, Finding.AGAIN, true);
+  }
 }

@@ -1,6 +1,7 @@
 package io.clusterapi.model.check;
 
 import com.fasterxml.jackson.annotation.JsonValue;
+import io.clusterapi.model.conditions.LegacyMessages;
 import java.util.Locale;
 
 /**
@@ -9,6 +10,8 @@ import java.util.Locale;
  * @param subject one of {@link Subjects}
  * @param field empty if the finding concerns the whole object
  * @param remedy empty if it has passed
+ * @param retryable whether a later check may settle an unknown result. It is null in the answers of
+ *     releases up to 0.7
  */
 public record Finding(
     Result result,
@@ -17,10 +20,26 @@ public record Finding(
     String name,
     String field,
     String found,
-    String remedy) {
+    String remedy,
+    Boolean retryable) {
 
   /** The remedy of an unknown result that a later check may settle. */
   public static final String AGAIN = "Run the check again";
+
+  public Finding {
+    retryable = retryable == null ? LegacyMessages.asksForRetry(remedy) : retryable;
+  }
+
+  public Finding(
+      Result result,
+      String subject,
+      String kind,
+      String name,
+      String field,
+      String found,
+      String remedy) {
+    this(result, subject, kind, name, field, found, remedy, false);
+  }
 
   /** The results, from the best to the worst. */
   public enum Result {
@@ -37,6 +56,7 @@ public record Finding(
 
   /** The same finding at another field. */
   public Finding at(FieldRef other) {
-    return new Finding(result, subject, other.kind(), other.name(), other.path(), found, remedy);
+    return new Finding(
+        result, subject, other.kind(), other.name(), other.path(), found, remedy, retryable);
   }
 }

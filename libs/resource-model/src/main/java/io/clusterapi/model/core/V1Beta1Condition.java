@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.clusterapi.model.schema.Format;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
+import java.util.Map;
 
 /** A condition of v1beta1: it has a severity but no observed generation. */
 public class V1Beta1Condition {
@@ -32,4 +33,7 @@ public class V1Beta1Condition {
   @JsonPropertyDescription("Description of the cause.")
   @Size(min = 1, max = 10240)
   public String message;
+
+  @JsonPropertyDescription("Details for programs, where one reason covers several states.")
+  public Map<String, String> cause;
 }

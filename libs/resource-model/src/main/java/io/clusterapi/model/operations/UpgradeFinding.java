@@ -46,6 +46,9 @@ public class UpgradeFinding {
   @JsonPropertyDescription("Whether the Cluster's annotation waive-preflight names the check.")
   public Boolean waived;
 
+  @JsonPropertyDescription("True if a later check may settle an unknown result.")
+  public Boolean retryable;
+
   /** Whether it holds a Cluster unless it is waived. */
   public boolean blocks() {
     return FAILED.equals(result) || UNKNOWN.equals(result);

@@ -20,8 +20,15 @@ import java.util.stream.Collectors;
  *     confidential
  * @param detail the rule, for the writer
  * @param publicDetail the rule for everybody else; it differs if {@code detail} may quote the value
+ * @param supportedValues the values that an error of {@link #notSupported} lists; else empty
  */
-public record FieldError(Type type, String path, String value, String detail, String publicDetail) {
+public record FieldError(
+    Type type,
+    String path,
+    String value,
+    String detail,
+    String publicDetail,
+    List<String> supportedValues) {
 
   /** Kinds of errors; the names are the {@code reason} of a cause in a Kubernetes Status. */
   public enum Type {
@@ -52,7 +59,6 @@ public record FieldError(Type type, String path, String value, String detail, St
   private static final int SHOWN_CHARACTERS = 120;
   private static final int LONGEST_PATH = 1_000;
   private static final int LONGEST_DETAIL = 4_000;
-  private static final String SUPPORTED_VALUES = "supported values: ";
 
   public FieldError {
     Objects.requireNonNull(type);
@@ -60,6 +66,10 @@ public record FieldError(Type type, String path, String value, String detail, St
     boolean same = publicDetail.equals(detail);
     detail = Excerpt.of(detail, LONGEST_DETAIL);
     publicDetail = same ? detail : Excerpt.of(publicDetail, LONGEST_DETAIL);
+  }
+
+  public FieldError(Type type, String path, String value, String detail, String publicDetail) {
+    this(type, path, value, detail, publicDetail, List.of());
   }
 
   public FieldError(Type type, String path, String value, String detail) {
@@ -96,28 +106,20 @@ public record FieldError(Type type, String path, String value, String detail, St
   }
 
   public static FieldError notSupported(String path, JsonNode value, Collection<String> supported) {
-    return new FieldError(Type.NOT_SUPPORTED, path, shown(path, value), listOf(supported));
+    return new FieldError(Type.NOT_SUPPORTED, path, shown(path, value), "")
+        .withSupportedValues(supported);
   }
 
   private static String listOf(Collection<String> supported) {
     return supported.stream()
         .map(v -> '"' + v + '"')
-        .collect(Collectors.joining(", ", SUPPORTED_VALUES, ""));
-  }
-
-  /** The values that an error of {@link #notSupported} lists; empty for another error. */
-  public List<String> supportedValues() {
-    return detail.startsWith(SUPPORTED_VALUES + '"')
-        ? List.of(
-            detail
-                .substring(SUPPORTED_VALUES.length() + 1, detail.length() - 1)
-                .split("\", \"", -1))
-        : List.of();
+        .collect(Collectors.joining(", ", "supported values: ", ""));
   }
 
   /** The same error with another list of supported values. */
   public FieldError withSupportedValues(Collection<String> supported) {
-    return new FieldError(type, path, value, listOf(supported));
+    String rule = listOf(supported);
+    return new FieldError(type, path, value, rule, rule, List.copyOf(supported));
   }
 
   public static FieldError forbidden(String path, String detail) {
@@ -152,19 +154,21 @@ public record FieldError(Type type, String path, String value, String detail, St
 
   /** The same error without the invalid value. */
   public FieldError withoutValue() {
-    return type == Type.OMITTED ? this : new FieldError(type, path, "", detail, publicDetail);
+    return type == Type.OMITTED
+        ? this
+        : new FieldError(type, path, "", detail, publicDetail, supportedValues);
   }
 
   /** The same error with another rule for everybody but the writer. */
   public FieldError withPublicDetail(String other) {
-    return new FieldError(type, path, value, detail, other);
+    return new FieldError(type, path, value, detail, other, supportedValues);
   }
 
   /** The same error under another path, for clients of another version. */
   public FieldError at(String otherPath) {
     return type == Type.OMITTED
         ? this
-        : new FieldError(type, otherPath, value, detail, publicDetail);
+        : new FieldError(type, otherPath, value, detail, publicDetail, supportedValues);
   }
 
   /** The {@linkplain #answer answer} without its path: the {@code message} of a Status' cause. */
@@ -180,7 +184,12 @@ public record FieldError(Type type, String path, String value, String detail, St
   /** The error without its value. */
   @Override
   public String toString() {
-    return withPath(describe("", TextRedaction.redact(publicDetail)));
+    return withPath(publicText());
+  }
+
+  /** The error without its path and its value. */
+  public String publicText() {
+    return describe("", TextRedaction.redact(publicDetail));
   }
 
   private String describe(String found, String rule) {

@@ -78,9 +78,7 @@ final class ClassTemplates {
   PatchedTemplate patch(TemplateRef reference, TemplateUse use, ObjectNode variables) {
     ObjectNode template = templates.get(TemplateKey.of(reference));
     if (template == null) {
-      throw new TopologyFailure(
-          TopologyFailure.MISSING_TEMPLATE
-              + " %s %s, which does not exist".formatted(reference.kind, reference.name));
+      throw TopologyFailure.ofMissingTemplate(reference.kind, reference.name);
     }
     String source = "ClusterClass " + cluster.getSpec().topology.classRef.name + ", ";
     try {

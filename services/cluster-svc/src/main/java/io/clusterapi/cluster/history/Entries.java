@@ -7,7 +7,7 @@ import io.clusterapi.cluster.history.Entry.State;
 import io.clusterapi.events.Act;
 import io.clusterapi.events.ChangeType;
 import io.clusterapi.events.ObjectChanged;
-import io.clusterapi.loop.persistence.JournalEntry;
+import io.clusterapi.model.conditions.LegacyMessages;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -124,7 +124,8 @@ public final class Entries {
 
   private static boolean isRoutine(Act act) {
     return act.getReason().equals("FollowsWhatIsKnown")
-        || !JournalEntry.Act.conditionOf(act.getMessage()).isEmpty();
+        || !act.getCondition().isEmpty()
+        || !LegacyMessages.readTurnedCondition(act.getMessage()).isEmpty();
   }
 
   private static Cause newCause(Change change, Instant at) {

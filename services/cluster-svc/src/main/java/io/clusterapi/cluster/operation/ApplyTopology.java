@@ -174,7 +174,7 @@ class ApplyTopology implements OperationHandler {
         .chain(
             read -> planAndApply(request, cluster, clusterClass, read.getItem1(), read.getItem2()))
         .onFailure(TopologyFailure.class)
-        .transform(e -> OperationFailure.terminal("TopologyFailed", e.getMessage()))
+        .transform(e -> OperationFailure.terminal(((TopologyFailure) e).reason(), e.getMessage()))
         .onFailure(ServiceClient.Failure.class)
         .transform(ApplyTopology::classify);
   }

@@ -13,7 +13,6 @@ import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.ProviderDescriptor;
 import io.clusterapi.model.check.CheckReport;
 import io.clusterapi.model.check.CheckRequest;
-import io.clusterapi.model.check.Finding;
 import io.clusterapi.model.check.MachineGroup;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.operations.UpgradeFinding;
@@ -60,8 +59,7 @@ record CloudPreflight(ServiceClient services, Cluster cluster, PreflightRequest 
                 CloudQuestion.unanswered(
                     "Cluster " + cluster.getMetadata().getName(),
                     "%s could not run the check: %s"
-                        .formatted(provider.get().service(), failure.getMessage()),
-                    Finding.AGAIN));
+                        .formatted(provider.get().service(), failure.getMessage())));
   }
 
   private static List<UpgradeFinding> complete(List<UpgradeFinding> findings, String whySkipped) {

@@ -5,6 +5,7 @@ import io.clusterapi.cluster.planning.state.WorkloadWatchRequest;
 import io.clusterapi.cluster.planning.workload.KubeadmObservation;
 import io.clusterapi.cluster.planning.workload.LinkObservation;
 import io.clusterapi.cluster.planning.workload.NodesObservation;
+import io.clusterapi.failure.PlainWords;
 import io.clusterapi.failure.ProductFault;
 import io.clusterapi.http.ServiceClient;
 import io.clusterapi.loop.plan.ClusterKey;
@@ -263,7 +264,7 @@ final class Link {
     if (!keepClient) {
       disconnect();
     }
-    reportBrokenAndRetry(failure.getMessage());
+    reportBrokenAndRetry(failure.getMessage(), PlainWords.isExpiredCertificate(failure));
   }
 
   private void onConnected(WorkloadConnection attempt) {
@@ -314,7 +315,7 @@ final class Link {
       }
       kubeadmConfigPresent |= found.isPresent();
       kubeadmConfigReadWith = found.isPresent() ? controlPlaneNodes : UNREAD;
-      report(true, "");
+      report(true, "", false);
       KubeadmObservation seen =
           found.filter(one -> one.has("networking")).map(KubeadmObservation::of).orElse(network);
       if (seen != null && !seen.equals(network)) {
@@ -360,25 +361,29 @@ final class Link {
     WorkloadException problem = WorkloadException.of("probe " + clusterKey, failure);
     boolean rotated = problem.problem() == WorkloadException.Problem.UNAUTHORIZED;
     if (rotated || inARow >= pace.failures()) {
-      disconnectAndRetry(problem.getMessage());
+      disconnectAndRetry(problem.getMessage(), PlainWords.isExpiredCertificate(problem));
       return true;
     }
     return false;
   }
 
-  private synchronized void disconnectAndRetry(String message) {
+  private void disconnectAndRetry(String message) {
+    disconnectAndRetry(message, false);
+  }
+
+  private synchronized void disconnectAndRetry(String message, boolean certificateExpired) {
     if (closed) {
       return;
     }
     disconnect();
-    reportBrokenAndRetry(message);
+    reportBrokenAndRetry(message, certificateExpired);
   }
 
-  private synchronized void reportBrokenAndRetry(String message) {
+  private synchronized void reportBrokenAndRetry(String message, boolean certificateExpired) {
     if (closed) {
       return;
     }
-    report(false, message);
+    report(false, message, certificateExpired);
     scheduleRetry();
   }
 
@@ -404,15 +409,20 @@ final class Link {
 
   private synchronized void reportPulse() {
     if (probes != null) {
-      report(true, "");
+      report(true, "", false);
     }
   }
 
   /** Delivers an observation only if the link's state has changed. */
-  private void report(boolean connected, String message) {
+  private void report(boolean connected, String message, boolean certificateExpired) {
     LinkObservation observation =
         new LinkObservation(
-            connected, message, lastSuccess, kubeadmConfigPresent, pulse.isInDoubt());
+            connected,
+            message,
+            lastSuccess,
+            kubeadmConfigPresent,
+            pulse.isInDoubt(),
+            certificateExpired);
     boolean same =
         reported != null
             && reported.connected() == observation.connected()
@@ -454,7 +464,7 @@ final class Link {
     if (news.isEmpty()) {
       return;
     }
-    report(true, "");
+    report(true, "", false);
     pings.setControlPlaneNodes(nodes.controlPlaneNodes());
     observations.deliver(clusterKey, clusterUid, news.get());
     checkKubeadmConfigIfDue(connection);

@@ -13,6 +13,7 @@ import io.clusterapi.loop.messaging.Metas;
 import io.clusterapi.loop.plan.Published;
 import io.clusterapi.model.bootstrap.KubeadmConfig;
 import io.clusterapi.model.bootstrap.KubeadmConfigStatus;
+import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.controlplane.KubeadmControlPlaneStatus;
@@ -67,6 +68,10 @@ public final class ControlPlaneEvents {
     return ControlPlaneObserved.newBuilder()
         .setMeta(meta)
         .setActs(acts)
+        .setLost(
+            ConditionCause.find(
+                    status.conditions, "Available", ConditionCause.Code.ControlPlaneLost)
+                .isPresent())
         .setInitialized(
             status.initialization != null
                 && Boolean.TRUE.equals(status.initialization.controlPlaneInitialized))

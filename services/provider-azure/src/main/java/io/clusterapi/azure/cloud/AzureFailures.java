@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.azure.planning.AzureTags;
 import io.clusterapi.failure.PlainWords;
 import io.clusterapi.loop.operation.OperationFailure;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure;
 import io.clusterapi.provider.driver.CloudFailure.Category;
@@ -93,8 +94,10 @@ public final class AzureFailures {
         new CloudFailure(
             Category.UNKNOWN_OUTCOME,
             "",
-            "%s got no answer from Azure%s; the provider checks the result before it tries again"
-                .formatted(action, PlainWords.inBrackets(failure)),
+            Diagnosis.of(
+                    "%s got no answer from Azure%s"
+                        .formatted(action, PlainWords.inBrackets(failure)))
+                .meanwhile("the provider checks the result before it tries again"),
             Optional.empty()),
         failure);
   }
@@ -124,7 +127,8 @@ public final class AzureFailures {
         new CloudFailure(
             Category.THROTTLED,
             "",
-            action + ": Azure is throttling requests for this resource; the provider waits",
+            Diagnosis.of(action + ": Azure is throttling requests for this resource")
+                .meanwhile("the provider waits"),
             Optional.of(time)),
         null);
   }

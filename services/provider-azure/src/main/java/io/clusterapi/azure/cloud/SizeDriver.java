@@ -6,7 +6,9 @@ import io.clusterapi.azure.planning.Params;
 import io.clusterapi.azure.planning.PartKeys;
 import io.clusterapi.azure.planning.SimilarSizes;
 import io.clusterapi.azure.planning.SizeSeries;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.provider.check.planning.Alternatives;
+import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.LookedUpDriver;
 import io.clusterapi.provider.driver.PartTry;
@@ -55,8 +57,10 @@ final class SizeDriver extends LookedUpDriver {
             () ->
                 refused(
                     wanted,
-                    "the region %s does not offer this VM size: choose another size%s"
-                        .formatted(wanted.location(), suggest(wanted, offer))));
+                    Diagnosis.of(
+                            "the region %s does not offer this VM size"
+                                .formatted(wanted.location()))
+                        .fix("choose another size%s".formatted(suggest(wanted, offer)))));
   }
 
   @Override
@@ -103,14 +107,19 @@ final class SizeDriver extends LookedUpDriver {
               if (!size.can(capability, wanted.zone())) {
                 throw refused(
                     wanted,
-                    "this VM size does not support %s%s, which %s needs: choose another size%s"
-                        .formatted(
-                            capability.words(),
-                            wanted.zone().isEmpty() ? "" : " in zone " + wanted.zone(),
-                            field,
-                            ultraZones.isEmpty() || capability != Capability.ULTRA_DISKS
-                                ? suggest(wanted, offer)
-                                : " or one of the zones " + String.join(", ", ultraZones)));
+                    Diagnosis.of(
+                            "this VM size does not support %s%s, which %s needs"
+                                .formatted(
+                                    capability.words(),
+                                    wanted.zone().isEmpty() ? "" : " in zone " + wanted.zone(),
+                                    field))
+                        .fix(
+                            "choose another size%s"
+                                .formatted(
+                                    ultraZones.isEmpty() || capability != Capability.ULTRA_DISKS
+                                        ? suggest(wanted, offer)
+                                        : " or one of the zones "
+                                            + String.join(", ", ultraZones))));
               }
             });
   }
@@ -119,8 +128,10 @@ final class SizeDriver extends LookedUpDriver {
     if (found > 0 && found < least) {
       throw refused(
           wanted,
-          "this VM size has %.1f %s, but Kubernetes needs at least %.0f: choose a larger size"
-              .formatted(found, what, least));
+          Diagnosis.of(
+                  "this VM size has %.1f %s, but Kubernetes needs at least %.0f"
+                      .formatted(found, what, least))
+              .fix("choose a larger size"));
     }
   }
 
@@ -151,8 +162,7 @@ final class SizeDriver extends LookedUpDriver {
     return Alternatives.suchAs(SimilarSizes.to(wanted, offer.sizes()).map(OfferedSize::name));
   }
 
-  private static RuntimeException refused(Params.Size wanted, String why) {
-    return AzureFailures.exception(
-        Category.INVALID, "", "%s: %s".formatted(wanted.describe(), why));
+  private static RuntimeException refused(Params.Size wanted, Diagnosis why) {
+    return CloudException.of(Category.INVALID, why.within(wanted.describe()));
   }
 }

@@ -3,6 +3,7 @@ package io.clusterapi.azure.cloud;
 import io.clusterapi.azure.planning.CredentialSecret;
 import io.clusterapi.loop.credential.Credential;
 import io.clusterapi.loop.credential.Origin;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.infrastructure.azure.AzureClusterIdentity;
 import io.clusterapi.model.infrastructure.azure.AzureClusterIdentitySpec;
 import io.clusterapi.provider.driver.CloudException;
@@ -276,9 +277,11 @@ public final class Tokens {
             .federatedToken()
             .orElseThrow(
                 () ->
-                    missing(
-                        "WorkloadIdentity needs the file with the federated token: set "
-                            + "AZURE_FEDERATED_TOKEN_FILE or capi.azure.federated-token-file"));
+                    CloudException.of(
+                        Category.UNAUTHORIZED,
+                        Diagnosis.of("WorkloadIdentity needs the file with the federated token")
+                            .fix(
+                                "set AZURE_FEDERATED_TOKEN_FILE or capi.azure.federated-token-file")));
     try {
       return Files.readString(file).strip();
     } catch (IOException e) {

@@ -4,6 +4,7 @@ import io.clusterapi.azure.planning.ArmType;
 import io.clusterapi.azure.planning.CloudConfig;
 import io.clusterapi.azure.planning.PartKeys;
 import io.clusterapi.azure.planning.Place;
+import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.model.infrastructure.azure.AzureCluster;
 import io.clusterapi.model.infrastructure.azure.AzureClusterSpec;
 import io.clusterapi.model.infrastructure.azure.AzureClusterStatus;
@@ -124,6 +125,7 @@ final class ClusterReporting {
               + ": "
               + broken.get().message()
               + OpenRanges.remedy(object.getSpec(), broken.get()));
+      conditions.addCause(condition, ConditionCause.Code.CloudResourceFailed, broken.get().key());
       return false;
     }
     long ready = states.stream().filter(PartState::ready).count();

@@ -1,9 +1,10 @@
 package io.clusterapi.docker.cloud;
 
 import io.clusterapi.docker.engine.Engine;
-import io.clusterapi.docker.engine.EngineFailures;
 import io.clusterapi.docker.planning.Params;
 import io.clusterapi.loop.operation.OperationFailure;
+import io.clusterapi.model.check.Diagnosis;
+import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
@@ -33,10 +34,11 @@ final class Images {
       return container.image();
     }
     if (container.version().isEmpty() && settings.nodeImage().contains(VERSION)) {
-      throw EngineFailures.of(
+      throw CloudException.of(
           Category.INVALID,
-          "The Machine has no spec.version, which selects the image: replace it with a Machine"
-              + " with a version, or set spec.backend.docker.customImage in a new template");
+          Diagnosis.of("The Machine has no spec.version, which selects the image")
+              .fix("replace it with a Machine with a version, or set")
+              .naming("spec.backend.docker.customImage", true, ""));
     }
     // A tag cannot contain the plus sign of a version's build.
     return settings.nodeImage().replace(VERSION, container.version().replace('+', '_'));

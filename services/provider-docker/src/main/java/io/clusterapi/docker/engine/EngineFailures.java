@@ -3,6 +3,7 @@ package io.clusterapi.docker.engine;
 import io.clusterapi.failure.PlainWords;
 import io.clusterapi.loop.operation.Receipt;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure;
 import io.clusterapi.provider.driver.CloudFailure.Category;
@@ -76,11 +77,13 @@ public final class EngineFailures {
       return known;
     }
     if (failure instanceof EngineHttp.NotConnected) {
-      return of(
+      return CloudException.of(
           Category.UNAUTHORIZED,
-          ("No container engine answers at %s (%s): start Docker or Podman's API service, allow"
-                  + " this user to use it, or set capi.docker.host")
-              .formatted(host, PlainWords.of(failure)));
+          Diagnosis.of(
+                  "No container engine answers at %s (%s)".formatted(host, PlainWords.of(failure)))
+              .fix(
+                  "start Docker or Podman's API service, allow this user to use it, or set"
+                      + " capi.docker.host"));
     }
     return new CloudException(
         new CloudFailure(

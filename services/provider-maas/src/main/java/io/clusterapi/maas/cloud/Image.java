@@ -1,6 +1,7 @@
 package io.clusterapi.maas.cloud;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.model.check.Diagnosis;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -27,22 +28,26 @@ record Image(String system, String series) {
    *
    * @param all the images of MAAS
    */
-  Optional<String> findMixUp(List<Image> all) {
+  Optional<Diagnosis> findMixUp(List<Image> all) {
     Optional<Image> namesake =
         all.stream().filter(one -> one.series.equals(series) && !one.equals(this)).findFirst();
     if (all.contains(this)) {
       return namesake.map(
           other ->
-              ("The provider requests an image by its series alone, so MAAS may deploy %s in place"
-                      + " of %s: remove one of them, or upload the image under a unique name")
-                  .formatted(other, this));
+              Diagnosis.of(
+                      ("The provider requests an image by its series alone, so MAAS may deploy %s in"
+                              + " place of %s")
+                          .formatted(other, this))
+                  .fix("remove one of them, or upload the image under a unique name"));
     }
     return namesake
         .or(() -> all.stream().filter(this::isCompletedTo).max(Comparator.comparing(Image::series)))
         .map(
             other ->
-                "MAAS has no image %s and would deploy %s in its place: upload it, or name another in a new template"
-                    .formatted(this, other));
+                Diagnosis.of(
+                        "MAAS has no image %s and would deploy %s in its place"
+                            .formatted(this, other))
+                    .fixInTemplate("upload it, or name another"));
   }
 
   /** The length of the prefix that the name shares with a different one. */

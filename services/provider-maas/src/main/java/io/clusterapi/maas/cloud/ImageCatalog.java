@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.maas.planning.MaasCheck;
 import io.clusterapi.maas.planning.MaasCheck.FoundImage;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.provider.driver.LimitedCalls;
 import io.clusterapi.provider.driver.Recent;
 import io.clusterapi.provider.part.Account;
@@ -62,6 +63,7 @@ final class ImageCatalog {
           "spec.image: "
               + found
                   .mixUp()
+                  .map(Diagnosis::message)
                   .orElse(
                       "MAAS has no image %s: upload it, or name another in a new template"
                           .formatted(image)),

@@ -7,6 +7,7 @@ import io.clusterapi.http.outbound.HttpClients;
 import io.clusterapi.http.outbound.OutboundClient;
 import io.clusterapi.loop.credential.Logins;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.provider.driver.AccountIdentity;
 import io.clusterapi.provider.driver.CloudCallLog;
 import io.clusterapi.provider.driver.CloudException;
@@ -143,15 +144,16 @@ public final class MaasClient implements AutoCloseable {
   }
 
   private static CloudException missing(String key) {
-    return MaasFailures.exception(
+    return CloudException.of(
         Category.UNAUTHORIZED,
-        "",
-        "The provider cannot call MAAS: set %s (%s)"
-            .formatted(
-                key,
-                key.endsWith("endpoint")
-                    ? "its address, such as http://maas.example.org:5240/MAAS"
-                    : "a MAAS API key, consumer:token:secret"));
+        Diagnosis.of("The provider cannot call MAAS")
+            .fix(
+                "set %s (%s)"
+                    .formatted(
+                        key,
+                        key.endsWith("endpoint")
+                            ? "its address, such as http://maas.example.org:5240/MAAS"
+                            : "a MAAS API key, consumer:token:secret")));
   }
 
   private static JsonNode read(String action, WholeAnswer answer) {

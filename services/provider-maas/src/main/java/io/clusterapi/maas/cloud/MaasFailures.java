@@ -2,6 +2,7 @@ package io.clusterapi.maas.cloud;
 
 import io.clusterapi.failure.PlainWords;
 import io.clusterapi.loop.operation.Receipt;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure;
 import io.clusterapi.provider.driver.CloudFailure.Category;
@@ -39,8 +40,10 @@ final class MaasFailures {
         new CloudFailure(
             Category.UNKNOWN_OUTCOME,
             "",
-            "%s got no answer from MAAS%s; the provider checks the result before it tries again"
-                .formatted(action, PlainWords.inBrackets(failure)),
+            Diagnosis.of(
+                    "%s got no answer from MAAS%s"
+                        .formatted(action, PlainWords.inBrackets(failure)))
+                .meanwhile("the provider checks the result before it tries again"),
             Optional.empty()),
         failure);
   }
@@ -52,7 +55,7 @@ final class MaasFailures {
         new CloudFailure(
             category(status, body),
             "HTTP " + status,
-            action + ": " + explain(status, body),
+            explain(status, body).within(action),
             seconds(headers.apply("Retry-After"))),
         Receipt.of(status, headers, "MAAS-trace-id"),
         null);
@@ -103,23 +106,25 @@ final class MaasFailures {
     return UNKNOWN_NAME.matcher(text).results().map(MatchResult::group).findFirst();
   }
 
-  private static String explain(int status, String body) {
+  private static Diagnosis explain(int status, String body) {
     if (NO_MACHINE.matcher(body).find()) {
       // The rest repeats the whole request.
-      return "No available machine matches: release or commission one in MAAS";
+      return Diagnosis.of("No available machine matches").fix("release or commission one in MAAS");
     }
     if (NO_ADDRESS.matcher(body).find()) {
-      return said(body) + " Free some addresses in MAAS, or enlarge the subnet";
+      return Diagnosis.of(said(body) + " Free some addresses in MAAS, or enlarge the subnet");
     }
     if (status == 401 && body.contains("Expired timestamp")) {
-      return "the provider's clock is more than five minutes behind that of MAAS: correct the clocks";
+      return Diagnosis.of("the provider's clock is more than five minutes behind that of MAAS")
+          .fix("correct the clocks");
     }
     if (status == 403 && body.isBlank()) {
-      return "MAAS denied the request. The machine may be locked, or belong to another user";
+      return Diagnosis.of(
+          "MAAS denied the request. The machine may be locked, or belong to another user");
     }
     return findUnknownName(body)
-        .map(unknown -> unknown + ". Correct the name, or create it in MAAS")
-        .orElseGet(() -> said(body));
+        .map(unknown -> Diagnosis.of(unknown).fix("Correct the name, or create it in MAAS"))
+        .orElseGet(() -> Diagnosis.of(said(body)));
   }
 
   private static String said(String body) {

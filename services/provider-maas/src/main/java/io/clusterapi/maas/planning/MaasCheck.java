@@ -2,6 +2,7 @@ package io.clusterapi.maas.planning;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.check.Finding;
 import io.clusterapi.model.check.Subjects;
 import io.clusterapi.model.infrastructure.maas.MaasCluster;
@@ -53,7 +54,7 @@ public final class MaasCheck implements CheckRules {
    */
   public record FoundImage(
       boolean exists,
-      Optional<String> mixUp,
+      Optional<Diagnosis> mixUp,
       List<String> architectures,
       List<String> alternatives) {
     public FoundImage withAlternatives(List<String> others) {
@@ -142,7 +143,7 @@ public final class MaasCheck implements CheckRules {
     }
     return found
         .mixUp()
-        .map(mixUp -> Complaints.failed(question, site, mixUp))
+        .map(mixUp -> Complaints.failed(question, site, mixUp.message()))
         .orElseGet(() -> question.passed("Found the image %s in MAAS".formatted(image)));
   }
 

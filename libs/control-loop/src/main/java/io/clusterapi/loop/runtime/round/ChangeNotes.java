@@ -32,7 +32,9 @@ final class ChangeNotes {
         notes.add(
             new Note(
                 reason.isEmpty() ? LoopReason.ConditionTurned : new Turned(reason),
-                condition.path("type").asText() + ": " + (was.isEmpty() ? "" : was + " -> ") + is));
+                condition.path("type").asText() + ": " + (was.isEmpty() ? "" : was + " -> ") + is,
+                condition.path("type").asText(),
+                null));
       }
     }
     if (notes.isEmpty()) {

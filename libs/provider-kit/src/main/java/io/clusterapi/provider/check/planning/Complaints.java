@@ -19,7 +19,6 @@ import java.util.stream.Collectors;
  * FIELD: FOUND: REMEDY}, of which the first and the last part are optional.
  */
 public final class Complaints {
-  public static final String AGAIN = Finding.AGAIN;
 
   private static final Pattern FIELD = Pattern.compile("(spec\\.[\\w.\\[\\]]*[\\w\\]]): ");
   private static final Pattern REMEDY =
@@ -90,7 +89,7 @@ public final class Complaints {
         ? question.unknown(
             "Not checked, because the credentials lack permission. " + capitalize(said),
             rightsRemedy)
-        : question.unknown("Not checked. " + capitalize(said), AGAIN);
+        : question.inconclusive("Not checked. " + capitalize(said));
   }
 
   private static boolean isMistake(Question question, CloudException thrown) {

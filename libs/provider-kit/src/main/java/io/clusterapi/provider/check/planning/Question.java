@@ -25,4 +25,8 @@ public record Question(String subject, FieldRef field, String remedy) {
   public Finding unknown(String found, String advice) {
     return field.unknown(subject, found, advice);
   }
+
+  public Finding inconclusive(String found) {
+    return field.inconclusive(subject, found);
+  }
 }

@@ -2,6 +2,7 @@ package io.clusterapi.model.schema.generation;
 
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.clusterapi.model.Kind;
+import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.model.schema.Format;
 import io.clusterapi.model.schema.ListMap;
 import io.clusterapi.model.schema.MinProperties;
@@ -21,6 +22,7 @@ import io.fabric8.kubernetes.api.model.ResourceFieldSelector;
 import io.fabric8.kubernetes.api.model.SecretKeySelector;
 import io.fabric8.kubernetes.api.model.Taint;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaPropsBuilder;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.AnnotatedParameterizedType;
 import java.lang.reflect.AnnotatedType;
@@ -227,5 +229,16 @@ final class SchemaRefinement {
     properties.get("type").setMaxLength(316L);
     properties.get("type").setPattern(QUALIFIED_NAME);
     properties.get("observedGeneration").setMinimum(0d);
+    properties.put(
+        ConditionCause.FIELD,
+        new JSONSchemaPropsBuilder()
+            .withType("object")
+            .withDescription("Details for programs, where one reason covers several states.")
+            .withNewAdditionalProperties()
+            .withNewSchema()
+            .withType("string")
+            .endSchema()
+            .endAdditionalProperties()
+            .build());
   }
 }

@@ -15,6 +15,7 @@ import io.clusterapi.model.LeftVersions;
 import io.clusterapi.model.ManagedService;
 import io.clusterapi.model.UnservedKinds;
 import io.clusterapi.model.conditions.Aggregate;
+import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.conditions.Fault;
 import io.clusterapi.model.conditions.Priority;
@@ -257,6 +258,11 @@ final class ClusterConditions {
         .controlPlane()
         .flatMap(control -> findOrReady(cluster, control, "Available"))
         .map(available -> mirrored(type, available, ClusterReason.Available))
+        .map(
+            available ->
+                summary.controlPlane().orElseThrow().getLost()
+                    ? ConditionCause.of(ConditionCause.Code.ControlPlaneLost).addTo(available)
+                    : available)
         .orElseGet(
             () ->
                 Conditions.of(
@@ -367,14 +373,18 @@ final class ClusterConditions {
         plan.wakeAt(deadline);
         return Conditions.of(type, true, ClusterReason.ProbeSucceeded.name(), "");
       }
-      return Conditions.of(
-          type,
-          false,
-          ClusterReason.ProbeFailed.name(),
-          "Remote connection probe failed, probe last succeeded at "
-              + last
-              + ": "
-              + link.get().getMessage());
+      Condition failed =
+          Conditions.of(
+              type,
+              false,
+              ClusterReason.ProbeFailed.name(),
+              "Remote connection probe failed, probe last succeeded at "
+                  + last
+                  + ": "
+                  + link.get().getMessage());
+      return link.get().getCertificateExpired()
+          ? ConditionCause.of(ConditionCause.Code.ServerCertificateExpired).addTo(failed)
+          : failed;
     }
     return Conditions.of(
         type, false, ClusterReason.ProbeFailed.name(), "Remote connection not established yet");

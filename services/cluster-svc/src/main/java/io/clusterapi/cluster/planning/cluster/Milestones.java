@@ -19,13 +19,13 @@ import io.clusterapi.events.ControlPlaneObserved;
 import io.clusterapi.events.WorkersObserved;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.model.ManagedService;
+import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterLifecycle;
 import io.clusterapi.model.core.ClusterLifecycle.Milestone;
 import io.clusterapi.model.rollout.ClusterRollout;
 import io.clusterapi.model.rollout.RolloutAnnotations;
-import io.clusterapi.model.waiting.Phrases;
 import io.clusterapi.planning.Note;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
@@ -129,7 +129,9 @@ final class Milestones {
       if (Conditions.isTrue(conditions, PLANE) && Conditions.isTrue(conditions, PROBE)) {
         add(ControlPlaneRecovered, "the control plane is serving requests again");
       }
-    } else if (Conditions.message(conditions, PLANE).startsWith(Phrases.NO_HOST) || hasOutage()) {
+    } else if (ConditionCause.find(conditions, PLANE, ConditionCause.Code.ControlPlaneLost)
+            .isPresent()
+        || hasOutage()) {
       add(ControlPlaneLost, "the control plane is no longer serving requests");
     }
   }

@@ -113,9 +113,12 @@ public final class CloudQuestion {
       } else if (ROOM.contains(subject)) {
         findings.add(translate(UpgradeRisk.QUOTA, finding));
       } else if (ACCESS.contains(subject) && finding.result() != Finding.Result.PASSED) {
-        findings.addAll(unanswered(objectOf(finding), finding.found(), finding.remedy()));
+        findings.addAll(
+            finding.retryable()
+                ? unanswered(objectOf(finding), finding.found())
+                : unanswered(objectOf(finding), finding.found(), finding.remedy()));
       } else if (IMAGES.contains(subject)
-          || (subject.equals(Subjects.PLACEMENT) && Finding.AGAIN.equals(finding.remedy()))
+          || (subject.equals(Subjects.PLACEMENT) && finding.retryable())
           || (finding.result() == Finding.Result.FAILED && !IGNORED.contains(subject))) {
         // A wrong instance type or key pair stops a new machine as a missing image does.
         findings.add(translate(UpgradeRisk.IMAGE, finding));
@@ -128,6 +131,18 @@ public final class CloudQuestion {
     return List.of(
         UpgradeRisk.IMAGE.unknown(object, why, remedy),
         UpgradeRisk.QUOTA.unknown(object, why, remedy));
+  }
+
+  /** The same if a later check may get an answer. */
+  public static List<UpgradeFinding> unanswered(String object, String why) {
+    return List.of(
+        inconclusive(UpgradeRisk.IMAGE, object, why), inconclusive(UpgradeRisk.QUOTA, object, why));
+  }
+
+  private static UpgradeFinding inconclusive(UpgradeRisk risk, String object, String why) {
+    UpgradeFinding finding = risk.unknown(object, why, Finding.AGAIN);
+    finding.retryable = true;
+    return finding;
   }
 
   private static boolean lacksRoom(Finding finding) {
@@ -146,8 +161,8 @@ public final class CloudQuestion {
       case PASSED -> risk.passed(finding.found());
       case FAILED -> risk.failed(objectOf(finding), finding.found(), finding.remedy());
       case UNKNOWN ->
-          finding.remedy().equals(Finding.AGAIN)
-              ? risk.unknown(objectOf(finding), finding.found(), finding.remedy())
+          finding.retryable()
+              ? inconclusive(risk, objectOf(finding), finding.found())
               : risk.warning(objectOf(finding), finding.found(), finding.remedy());
     };
   }

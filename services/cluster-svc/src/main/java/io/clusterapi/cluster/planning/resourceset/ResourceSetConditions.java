@@ -6,6 +6,7 @@ import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.addons.ClusterResourceSet;
 import io.clusterapi.model.addons.ClusterResourceSetStatus;
+import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.planning.Note;
@@ -36,11 +37,13 @@ final class ResourceSetConditions {
   }
 
   private final Instant now;
+  private final String name;
   private final String prefix;
 
   ResourceSetConditions(Cluster cluster, Instant now) {
     this.now = now;
-    this.prefix = "Cluster " + cluster.getMetadata().getName() + ": ";
+    this.name = cluster.getMetadata().getName();
+    this.prefix = "Cluster " + name + ": ";
   }
 
   /** A paused set applies no resource. */
@@ -81,11 +84,10 @@ final class ResourceSetConditions {
     return set.getStatus() != null && Conditions.isFalse(set.getStatus().conditions, TYPE);
   }
 
-  /**
-   * Upstream's status has no field for the cluster. No name has a colon, so the prefix is exact.
-   */
   private boolean namesThisCluster(ClusterResourceSet set) {
-    return Conditions.message(set.getStatus().conditions, TYPE).startsWith(prefix);
+    return ConditionCause.find(set.getStatus().conditions, TYPE, ConditionCause.Code.ClusterFailed)
+        .filter(cause -> cause.subject().equals(name))
+        .isPresent();
   }
 
   private static boolean hasPausedCondition(ClusterResourceSet set) {
@@ -97,15 +99,12 @@ final class ResourceSetConditions {
   }
 
   private Optional<Effect> setApplied(ClusterResourceSet set, Outcome outcome, String because) {
-    return Optional.of(
-        updateConditions(
-            set,
-            new Note(outcome.reason(), because),
-            Conditions.of(
-                TYPE,
-                outcome.reason() == ClusterReason.Applied,
-                outcome.reason().name(),
-                outcome.message())));
+    boolean applied = outcome.reason() == ClusterReason.Applied;
+    Condition condition = Conditions.of(TYPE, applied, outcome.reason().name(), outcome.message());
+    if (!applied) {
+      new ConditionCause(ConditionCause.Code.ClusterFailed, name, "").addTo(condition);
+    }
+    return Optional.of(updateConditions(set, new Note(outcome.reason(), because), condition));
   }
 
   private Effect updateConditions(ClusterResourceSet set, Note because, Condition... changes) {

@@ -12,6 +12,7 @@ import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.loop.plan.OperationState.Phase;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClass;
@@ -212,6 +213,11 @@ public final class TopologyStep {
         wait.failed() ? ClusterReason.ReconcileFailed.name() : reason,
         wait.message() + progress,
         cluster.getMetadata().getGeneration());
+    if (!wait.failed()) {
+      Conditions.get(cluster.getStatus().conditions, CONDITION)
+          .ifPresent(
+              new ConditionCause(ConditionCause.Code.HookBlocking, wait.hook().name(), "")::addTo);
+    }
   }
 
   private Optional<String> findClassObstacle() {
@@ -344,11 +350,7 @@ public final class TopologyStep {
     Instant end = Instant.parse(cluster.getMetadata().getCreationTimestamp()).plus(ONE_APPLY);
     boolean awaits =
         snapshot.now().isBefore(end)
-            && failed
-                .problem()
-                .orElseThrow()
-                .message()
-                .startsWith(TopologyFailure.MISSING_TEMPLATE);
+            && failed.problem().orElseThrow().reason().equals(TopologyFailure.TEMPLATE_MISSING);
     if (awaits) {
       plan.wakeAt(end);
     }

@@ -11,10 +11,21 @@ import java.time.Instant;
  *     the link came up
  * @param kubeadmConfigPresent kubeadm finished its first init
  * @param etcdInDoubt nothing shows that etcd takes writes
+ * @param certificateExpired the link is down because the server's certificate has expired
  */
 public record LinkObservation(
     boolean connected,
     String message,
     Instant lastProbeSuccess,
     boolean kubeadmConfigPresent,
-    boolean etcdInDoubt) {}
+    boolean etcdInDoubt,
+    boolean certificateExpired) {
+  public LinkObservation(
+      boolean connected,
+      String message,
+      Instant lastProbeSuccess,
+      boolean kubeadmConfigPresent,
+      boolean etcdInDoubt) {
+    this(connected, message, lastProbeSuccess, kubeadmConfigPresent, etcdInDoubt, false);
+  }
+}

@@ -154,6 +154,7 @@ public final class WorkloadPublisher implements ClusterPlanner {
         .setConnected(link.connected())
         .setMessage(link.message())
         .setEtcdInDoubt(link.etcdInDoubt())
+        .setCertificateExpired(link.certificateExpired())
         .setLastProbeSuccess(lastSuccess)
         .setKubeadmConfigPresent(
             link.kubeadmConfigPresent()

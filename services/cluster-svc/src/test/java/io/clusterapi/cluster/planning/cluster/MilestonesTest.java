@@ -11,7 +11,6 @@ import io.clusterapi.events.DeletionStage;
 import io.clusterapi.events.ReplicaCounts;
 import io.clusterapi.events.WorkersObserved;
 import io.clusterapi.model.core.ClusterLifecycle.Milestone;
-import io.clusterapi.model.waiting.Phrases;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -144,7 +143,7 @@ class MilestonesTest {
     assertThat(news()).containsExactly("ControlPlaneRecovered", "ClusterAvailable");
 
     world.cluster.publish(
-        observed().setConditions(List.of(condition("Available", false, Phrases.NO_HOST))).build());
+        observed().setLost(true).setConditions(List.of(condition("Available", false, ""))).build());
     assertThat(news()).containsExactly("ControlPlaneLost", "ClusterUnavailable");
   }
 

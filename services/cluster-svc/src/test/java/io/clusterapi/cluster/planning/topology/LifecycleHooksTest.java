@@ -12,6 +12,7 @@ import io.clusterapi.cluster.planning.state.StoredJson;
 import io.clusterapi.events.DeletionStage;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClass;
 import io.clusterapi.model.manifest.Limits;
@@ -67,6 +68,11 @@ class LifecycleHooksTest {
     assertThat(world.reason("TopologyReconciled")).isEqualTo("ClusterCreating");
     assertThat(world.message("TopologyReconciled"))
         .isEqualTo("BeforeClusterCreate: the extension h.b is blocking the Cluster: backup");
+    assertThat(
+            Conditions.get(world.cluster().getStatus().conditions, "TopologyReconciled")
+                .orElseThrow()
+                .getAdditionalProperties())
+        .containsEntry("cause", Map.of("code", "HookBlocking", "subject", "BeforeClusterCreate"));
     assertThat(world.cluster().getSpec().controlPlaneRef).isNull();
     second.forEach(id -> answer(id, PASS));
     assertThat(world.reconcile().begun()).singleElement().asString().contains("apply-topology");

@@ -16,7 +16,6 @@ import io.clusterapi.loop.plan.Operation;
 import io.clusterapi.loop.plan.PlanningScope;
 import io.clusterapi.model.bootstrap.ClusterConfiguration;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
-import io.clusterapi.model.waiting.Phrases;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -43,7 +42,12 @@ public final class Certificates {
    * @param problem names the Secrets that are missing, unreadable or being generated; empty when
    *     complete
    */
-  public record State(ClusterCertificates found, boolean complete, String problem) {}
+  public record State(
+      ClusterCertificates found, boolean complete, String problem, boolean generating) {
+    public State(ClusterCertificates found, boolean complete, String problem) {
+      this(found, complete, problem, false);
+    }
+  }
 
   /** Reads the existing Secrets, with or without the cluster's label. */
   public static ClusterCertificates read(String cluster, ClusterSnapshot snapshot) {
@@ -141,7 +145,11 @@ public final class Certificates {
           describe(request, configuration).toString(),
           Note.of(ControlPlaneReason.GeneratingCertificates, "creating Secrets %s", names));
     }
-    return new State(found, false, generation.problem().orElse(Phrases.GENERATING + names));
+    return new State(
+        found,
+        false,
+        generation.problem().orElse("Generating " + names),
+        generation.problem().isEmpty());
   }
 
   /** Whether the cluster is initialized, or has a Machine that may be initializing it. */

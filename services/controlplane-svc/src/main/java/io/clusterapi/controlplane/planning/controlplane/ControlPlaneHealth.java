@@ -15,9 +15,9 @@ import io.clusterapi.controlplane.planning.state.EtcdObservation;
 import io.clusterapi.controlplane.planning.state.EtcdObservation.Member;
 import io.clusterapi.controlplane.planning.state.EtcdQuorum;
 import io.clusterapi.events.NodeObserved;
+import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.operations.EtcdRestore;
-import io.clusterapi.model.waiting.Phrases;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,6 +28,8 @@ import java.util.TreeMap;
 
 /** Health of the control plane's components and of etcd, summed up over its Machines. */
 final class ControlPlaneHealth {
+  private static final String NO_HOST = "The hosts of all control-plane Machines are gone";
+
   private static final int MAX_NAMES = 3;
 
   private final ControlPlaneScope scope;
@@ -115,14 +117,25 @@ final class ControlPlaneHealth {
       return "EtcdRestore " + restore + " is replacing the control plane";
     }
     if (scope.stackedEtcd() && scope.connected()) {
-      return Phrases.NO_HOST
+      return NO_HOST
           + ", but the API server still answers. If this persists, check whether another"
           + " management plane manages this cluster";
     }
     return scope.stackedEtcd()
         ? "%s, and etcd with them. Restore a snapshot: clusterctl snapshot restore %s -n %s"
-            .formatted(Phrases.NO_HOST, scope.cluster().name(), scope.cluster().namespace())
-        : Phrases.NO_HOST;
+            .formatted(NO_HOST, scope.cluster().name(), scope.cluster().namespace())
+        : NO_HOST;
+  }
+
+  /** The cause of a loss. A restore removes the Machines on purpose. */
+  Optional<ConditionCause> findLossCause() {
+    return Metadata.annotations(scope.object()).containsKey(EtcdRestore.IN_PROGRESS)
+        ? Optional.empty()
+        : Optional.of(
+            new ConditionCause(
+                ConditionCause.Code.ControlPlaneLost,
+                scope.stackedEtcd() ? ConditionCause.ETCD : "",
+                ""));
   }
 
   boolean etcdSeen() {
@@ -190,7 +203,7 @@ final class ControlPlaneHealth {
           "Waiting for Cluster control plane to be initialized");
     }
     if (isLost()) {
-      return Conditions.of(type, false, ControlPlaneReason.NotHealthy.name(), Phrases.NO_HOST);
+      return Conditions.of(type, false, ControlPlaneReason.NotHealthy.name(), NO_HOST);
     }
     Optional<String> down = LostConnection.message(scope);
     if (down.isPresent()) {

@@ -44,11 +44,11 @@ import io.clusterapi.loop.plan.PlanningScope;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.model.bootstrap.KubeadmConfig;
 import io.clusterapi.model.bootstrap.KubeadmConfigTemplate;
+import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.controlplane.KubeadmControlPlaneStatus;
 import io.clusterapi.model.operations.AccessGrant;
-import io.clusterapi.model.waiting.Phrases;
 import io.clusterapi.planning.Note;
 import io.clusterapi.planning.Obstacle;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -197,21 +197,25 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
   private static void explainHold(ControlPlaneScope scope) {
     Obstacle hold = scope.replacementGate().findHold().orElse(null);
     if (hold == Obstacle.NoSnapshot) {
-      scope.upgradeHolds().addAll(UpgradeSnapshots.order(scope));
+      List<String> waits = UpgradeSnapshots.order(scope);
+      scope.upgradeHolds().addAll(waits);
+      waits.stream()
+          .findFirst()
+          .ifPresent(
+              wait ->
+                  scope.setHoldCause(
+                      new ConditionCause(ConditionCause.Code.SnapshotPending, "", wait)));
     } else if (hold == Obstacle.Downgrade) {
       String running = scope.replacementGate().running().version();
+      String found =
+          "spec.version is %s, but a Machine with version %s has joined, and etcd has no way back"
+              .formatted(scope.object().getSpec().version, running);
       scope
           .upgradeHolds()
           .add(
-              ("spec.version is %s, but a Machine with version %s has joined, and %s. Set"
-                      + " %s again, or run: clusterctl upgrade undo %s -n %s")
-                  .formatted(
-                      scope.object().getSpec().version,
-                      running,
-                      Phrases.NO_WAY_BACK,
-                      running,
-                      scope.cluster().name(),
-                      scope.cluster().namespace()));
+              "%s. Set %s again, or run: clusterctl upgrade undo %s -n %s"
+                  .formatted(found, running, scope.cluster().name(), scope.cluster().namespace()));
+      scope.setHoldCause(new ConditionCause(ConditionCause.Code.Downgrade, "", found));
     }
   }
 

@@ -8,6 +8,7 @@ import io.clusterapi.controlplane.planning.state.Rotations;
 import io.clusterapi.controlplane.planning.state.RunningSpec;
 import io.clusterapi.loop.plan.RolloutGate;
 import io.clusterapi.loop.plan.RolloutGate.Distance;
+import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.operations.CertificateRenewal;
@@ -136,19 +137,22 @@ public final class ControlPlaneHold {
       return scope.gate().show(rollingOut);
     }
     String message = OVERRIDE + String.join(", ", expiring);
-    if (!Conditions.message(scope.object().getStatus().conditions, "RollingOut")
-        .startsWith(OVERRIDE)) {
+    ConditionCause overridden = ConditionCause.of(ConditionCause.Code.HoldOverridden);
+    if (ConditionCause.find(scope.object().getStatus().conditions, "RollingOut", overridden.code())
+        .isEmpty()) {
       scope.because(new Note(ControlPlaneReason.HoldOverridden, message));
     }
     if (scope.replacementGate().hasRenewalFailed()) {
-      return Conditions.of(
-          "RollingOut",
-          true,
-          CertificateRenewal.FAILED,
-          ("%s\nA new Machine could not start. An edit that corrects the machine template or the"
-                  + " configuration passes the hold if the version stays %s")
-              .formatted(message, scope.replacementGate().running().version()));
+      return overridden.addTo(
+          Conditions.of(
+              "RollingOut",
+              true,
+              CertificateRenewal.FAILED,
+              ("%s\nA new Machine could not start. An edit that corrects the machine template or the"
+                      + " configuration passes the hold if the version stays %s")
+                  .formatted(message, scope.replacementGate().running().version())));
     }
-    return Conditions.of("RollingOut", true, ControlPlaneReason.RollingOut.name(), message);
+    return overridden.addTo(
+        Conditions.of("RollingOut", true, ControlPlaneReason.RollingOut.name(), message));
   }
 }

@@ -12,6 +12,7 @@ import io.clusterapi.events.WorkloadObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.PlanningScope;
 import io.clusterapi.loop.plan.RolloutGate;
+import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -33,6 +34,7 @@ public final class ControlPlaneScope
   private final MachineAdoption adoption;
   private final List<String> blockers = new ArrayList<>();
   private final List<String> upgradeHolds = new ArrayList<>();
+  private ConditionCause holdCause;
   private final Map<String, Condition> remediations = new HashMap<>();
   private final Map<String, Optional<String>> addOns = new TreeMap<>();
 
@@ -185,6 +187,15 @@ public final class ControlPlaneScope
    */
   public List<String> upgradeHolds() {
     return upgradeHolds;
+  }
+
+  /** The cause of the {@link #upgradeHolds}, if programs act on it. */
+  public Optional<ConditionCause> holdCause() {
+    return Optional.ofNullable(holdCause);
+  }
+
+  public void setHoldCause(ConditionCause cause) {
+    holdCause = cause;
   }
 
   public List<String> blockers() {

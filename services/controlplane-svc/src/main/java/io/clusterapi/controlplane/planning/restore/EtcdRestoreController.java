@@ -20,12 +20,13 @@ import io.clusterapi.loop.plan.Operation;
 import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.conditions.ConditionCause;
+import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.operations.EtcdRestore;
 import io.clusterapi.model.operations.EtcdRestoreStatus;
 import io.clusterapi.model.operations.EtcdSnapshot;
 import io.clusterapi.model.operations.Progress;
 import io.clusterapi.model.order.Orders;
-import io.clusterapi.model.waiting.Phrases;
 import io.clusterapi.planning.Activity;
 import io.clusterapi.planning.Note;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -162,12 +163,13 @@ public final class EtcdRestoreController implements Controller<EtcdRestore> {
     if (named == null || named.equals(declared)) {
       return true;
     }
-    // clusterctl edits the specs when it reads this message, so the snapshot is checked first.
+    // clusterctl edits the specs when it reads this cause, so the snapshot is checked first.
     if (ensureCopy(scope)) {
       scope.reportWaiting(
-          "%s %s has spec.version %s; it has %s"
-              .formatted(
-                  Phrases.AWAITS_VERSION, Metadata.name(scope.controlPlane()), named, declared));
+          "Waiting until KubeadmControlPlane %s has spec.version %s; it has %s"
+              .formatted(Metadata.name(scope.controlPlane()), named, declared));
+      Conditions.get(scope.object().getStatus().conditions, Progress.RECONCILING)
+          .ifPresent(ConditionCause.of(ConditionCause.Code.VersionPending)::addTo);
     }
     return false;
   }

@@ -6,7 +6,6 @@ import io.clusterapi.controlplane.planning.machines.ControlPlaneScope;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.operations.EtcdSnapshot;
-import io.clusterapi.model.waiting.Phrases;
 import io.clusterapi.planning.Note;
 import java.util.List;
 import java.util.Optional;
@@ -42,11 +41,8 @@ public final class UpgradeSnapshots {
               scope.object().getSpec().version),
           scope);
     }
-    return "%s %s waits for %s"
-        .formatted(
-            Phrases.BEFORE_UPGRADE,
-            series.name(),
-            last.map(EtcdSnapshots::describe).orElse("a snapshot"));
+    return "spec.beforeUpgrade of EtcdSnapshotSchedule %s waits for %s"
+        .formatted(series.name(), last.map(EtcdSnapshots::describe).orElse("a snapshot"));
   }
 
   private static List<SnapshotSeries> findWaiting(

@@ -4,11 +4,11 @@ import io.clusterapi.events.ConditionStatus;
 import io.clusterapi.events.NodeObserved;
 import io.clusterapi.machine.planning.state.Objects;
 import io.clusterapi.model.ManagedService;
+import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.conditions.Fault;
 import io.clusterapi.model.conditions.Stalled;
 import io.clusterapi.model.core.Machine;
-import io.clusterapi.model.waiting.Phrases;
 import io.clusterapi.model.waiting.ReasonCatalog;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.Optional;
@@ -53,7 +53,13 @@ public final class MachineFaults {
   /** Waiting changes a kubelet's version only where an extension or a cloud upgrades in place. */
   private static Optional<Condition> findVersionMismatch(Machine machine) {
     return unmet(machine, "UpToDate")
-        .filter(outdated -> outdated.getMessage().startsWith(Phrases.OTHER_KUBELET))
+        .filter(
+            any ->
+                ConditionCause.find(
+                        machine.getStatus().conditions,
+                        "UpToDate",
+                        ConditionCause.Code.KubeletVersionDiffers)
+                    .isPresent())
         .filter(
             any -> ManagedService.findBooting(machine.getSpec().infrastructureRef.kind).isEmpty())
         .map(

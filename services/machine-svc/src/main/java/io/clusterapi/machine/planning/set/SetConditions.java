@@ -7,6 +7,7 @@ import io.clusterapi.machine.planning.state.Objects;
 import io.clusterapi.machine.planning.state.TemplateHold;
 import io.clusterapi.model.LabelSelectors;
 import io.clusterapi.model.conditions.Aggregate;
+import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.conditions.Source;
 import io.clusterapi.model.core.MachineSet;
@@ -45,12 +46,14 @@ public final class SetConditions {
       setCondition(
           set,
           now,
-          Conditions.of(
-              "ScalingUp",
-              true,
-              MachineReason.ScalingUp.name(),
-              "Scaling up from %d to %d replicas is blocked because:\n* %s"
-                  .formatted(replicas.total(), desired, String.join("\n* ", blocked))));
+          ConditionCause.of(ConditionCause.Code.PreflightFailed)
+              .addTo(
+                  Conditions.of(
+                      "ScalingUp",
+                      true,
+                      MachineReason.ScalingUp.name(),
+                      "Scaling up from %d to %d replicas is blocked because:\n* %s"
+                          .formatted(replicas.total(), desired, String.join("\n* ", blocked)))));
     }
     setCondition(set, now, aggregate("Ready", "MachinesReady", machines));
     setCondition(set, now, aggregate("UpToDate", "MachinesUpToDate", machines));

@@ -10,7 +10,7 @@ import java.util.List;
 
 /** Why a MachineDeployment replaces the Machines of one of its sets, in upstream's words. */
 public final class RolloutReasons {
-  static final String ROTATED = "A CredentialRotation has changed the credentials";
+  public static final String ROTATED = "A CredentialRotation has changed the credentials";
 
   private RolloutReasons() {}
 

@@ -3,7 +3,7 @@ package io.clusterapi.machine.planning.state;
 import io.clusterapi.events.ControlPlaneDesired;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.RolloutGate;
-import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.operations.CredentialRotation;
@@ -60,8 +60,9 @@ public final class RotatedWorkers {
                         .isBefore(Deployments.toInstant(time)))
             .isPresent()
         && machine.getStatus() != null
-        && !Conditions.message(machine.getStatus().conditions, "UpToDate")
-            .contains(RolloutReasons.ROTATED);
+        && ConditionCause.find(
+                machine.getStatus().conditions, "UpToDate", ConditionCause.Code.CredentialsRotated)
+            .isEmpty();
   }
 
   public static Optional<String> find(HasMetadata owner) {

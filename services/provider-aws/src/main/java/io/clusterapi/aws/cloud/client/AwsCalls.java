@@ -3,6 +3,8 @@ package io.clusterapi.aws.cloud.client;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.clusterapi.aws.planning.AwsTags;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.check.Diagnosis;
+import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.LimitedCalls;
 import io.clusterapi.provider.driver.PartTry;
@@ -313,11 +315,12 @@ public final class AwsCalls {
     if (!REGION.matcher(account.scope()).matches()) {
       return Uni.createFrom()
           .failure(
-              AwsFailures.exception(
+              CloudException.of(
                   Category.INVALID,
-                  ("spec.region is \"%s\", which is not a valid region name. Create the"
-                          + " AWSCluster again with a region such as eu-central-1")
-                      .formatted(account.scope())));
+                  Diagnosis.of(
+                          "spec.region is \"%s\", which is not a valid region name"
+                              .formatted(account.scope()))
+                      .fix("Create the AWSCluster again with a region such as eu-central-1")));
     }
     return call.get();
   }

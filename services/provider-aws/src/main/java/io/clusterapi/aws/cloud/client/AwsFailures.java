@@ -2,6 +2,7 @@ package io.clusterapi.aws.cloud.client;
 
 import io.clusterapi.failure.PlainWords;
 import io.clusterapi.loop.operation.Receipt;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure;
 import io.clusterapi.provider.driver.CloudFailure.Category;
@@ -203,9 +204,10 @@ public final class AwsFailures {
         return exception(
             Category.UNAUTHORIZED,
             "",
-            action
-                + " needs AWS credentials and found none: set AWS_ACCESS_KEY_ID and"
-                + " AWS_SECRET_ACCESS_KEY, a profile or a role for the provider",
+            Diagnosis.of("%s needs AWS credentials and found none".formatted(action))
+                .fix(
+                    "set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, a profile or a role for the"
+                        + " provider"),
             Optional.empty(),
             failure);
       }
@@ -213,8 +215,9 @@ public final class AwsFailures {
     return exception(
         Category.UNKNOWN_OUTCOME,
         "",
-        "%s got no response from AWS%s; the provider checks the result before it tries again"
-            .formatted(action, PlainWords.inBrackets(failure)),
+        Diagnosis.of(
+                "%s got no response from AWS%s".formatted(action, PlainWords.inBrackets(failure)))
+            .meanwhile("the provider checks the result before it tries again"),
         Optional.empty(),
         failure);
   }
@@ -350,6 +353,15 @@ public final class AwsFailures {
       Optional<Duration> retryAfter,
       Throwable cause) {
     return new CloudException(new CloudFailure(category, code, message, retryAfter), cause);
+  }
+
+  private static CloudException exception(
+      Category category,
+      String code,
+      Diagnosis diagnosis,
+      Optional<Duration> retryAfter,
+      Throwable cause) {
+    return new CloudException(new CloudFailure(category, code, diagnosis, retryAfter), cause);
   }
 
   public static CloudException exception(Category category, String message) {

@@ -1,5 +1,7 @@
 package io.clusterapi.aws.cloud.client;
 
+import io.clusterapi.model.check.Diagnosis;
+import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.smallrye.mutiny.Uni;
 import java.util.ArrayList;
@@ -111,10 +113,11 @@ final class AwsPages<R> {
       return Uni.createFrom().item(pages.size() == 1 ? answer : joined(page));
     }
     if (pages.size() == MOST_PAGES) {
-      throw AwsFailures.exception(
+      throw CloudException.of(
           Category.NOT_YET,
-          "%s: AWS returned more than %d pages of results; the provider tries again"
-              .formatted(action, MOST_PAGES));
+          Diagnosis.of(
+                  "%s: AWS returned more than %d pages of results".formatted(action, MOST_PAGES))
+              .meanwhile("the provider tries again"));
     }
     return next();
   }

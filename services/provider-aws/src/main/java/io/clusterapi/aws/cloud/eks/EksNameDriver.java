@@ -1,10 +1,10 @@
 package io.clusterapi.aws.cloud.eks;
 
 import io.clusterapi.aws.cloud.client.AwsCalls;
-import io.clusterapi.aws.cloud.client.AwsFailures;
 import io.clusterapi.aws.planning.EksKinds;
 import io.clusterapi.aws.planning.Params;
 import io.clusterapi.aws.planning.Regions;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.LimitedCalls;
@@ -48,10 +48,13 @@ public final class EksNameDriver extends LookedUpDriver {
   }
 
   static CloudException taken(String name) {
-    return AwsFailures.exception(
+    return CloudException.of(
         Category.ALREADY_EXISTS,
-        "spec.eksClusterName: EKS already has a cluster %s, which does not belong to this object: create the AWSManagedControlPlane with another name"
-            .formatted(name));
+        Diagnosis.at(
+                "spec.eksClusterName",
+                "EKS already has a cluster %s, which does not belong to this object"
+                    .formatted(name))
+            .fix("create the AWSManagedControlPlane with another name"));
   }
 
   /**
@@ -75,12 +78,14 @@ public final class EksNameDriver extends LookedUpDriver {
         .invoke(
             exists -> {
               if (exists) {
-                throw AwsFailures.exception(
+                throw CloudException.of(
                     Category.ALREADY_EXISTS,
-                    ("spec.eksClusterName: another namespace has a cluster %s in this AWS"
-                            + " account, and an EKS token for that name is valid in every region:"
-                            + " create the AWSManagedControlPlane with another name")
-                        .formatted(name));
+                    Diagnosis.at(
+                            "spec.eksClusterName",
+                            ("another namespace has a cluster %s in this AWS account, and an EKS token for"
+                                    + " that name is valid in every region")
+                                .formatted(name))
+                        .fix("create the AWSManagedControlPlane with another name"));
               }
             })
         .onItem()

@@ -1,9 +1,10 @@
 package io.clusterapi.aws.cloud.eks;
 
 import io.clusterapi.aws.cloud.client.AwsCalls;
-import io.clusterapi.aws.cloud.client.AwsFailures;
 import io.clusterapi.aws.planning.EksKinds;
 import io.clusterapi.aws.planning.EksParams;
+import io.clusterapi.model.check.Diagnosis;
+import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.LimitedCalls;
 import io.clusterapi.provider.driver.LookedUpDriver;
@@ -37,11 +38,10 @@ public final class RoleDriver extends LookedUpDriver {
         .ifNull()
         .failWith(
             () ->
-                AwsFailures.exception(
+                CloudException.of(
                     Category.NOT_YET,
-                    ("spec.roleName: the IAM role %s does not exist: create it, for example"
-                            + " with clusterawsadm")
-                        .formatted(name)))
+                    Diagnosis.at("spec.roleName", "the IAM role %s does not exist".formatted(name))
+                        .fix("create it, for example with clusterawsadm")))
         .map(answer -> Optional.of(answer.role().arn()));
   }
 }

@@ -4,7 +4,9 @@ import io.clusterapi.aws.cloud.client.AwsCalls;
 import io.clusterapi.aws.cloud.client.AwsFailures;
 import io.clusterapi.aws.planning.Params;
 import io.clusterapi.aws.planning.PartKinds;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.infrastructure.aws.EksVersion;
+import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.LimitedCalls;
 import io.clusterapi.provider.driver.LookedUpDriver;
@@ -54,11 +56,13 @@ public final class ImageDriver extends LookedUpDriver {
       return Uni.createFrom().item(Optional.of(image.id()));
     }
     if (image.version().isEmpty()) {
-      throw AwsFailures.exception(
+      throw CloudException.of(
           Category.INVALID,
-          "Cannot look up a machine image without a Kubernetes version: declare the"
-              + " version, or set "
-              + imageField(attempt));
+          nameImageField(
+              Diagnosis.of("Cannot look up a machine image without a Kubernetes version")
+                  .fix("declare the version, or set"),
+              attempt,
+              ""));
     }
     return architecture(attempt, image.type())
         .flatMap(
@@ -81,11 +85,15 @@ public final class ImageDriver extends LookedUpDriver {
         .ifNull()
         .failWith(
             () ->
-                AwsFailures.exception(
+                CloudException.of(
                     Category.NOT_YET,
-                    ("Found no EKS image under the SSM parameter %s in %s: choose another"
-                            + " version or set %s")
-                        .formatted(name, attempt.account().scope(), imageField(attempt))))
+                    nameImageField(
+                        Diagnosis.of(
+                                "Found no EKS image under the SSM parameter %s in %s"
+                                    .formatted(name, attempt.account().scope()))
+                            .fix("choose another version or set"),
+                        attempt,
+                        "")))
         .map(Optional::of);
   }
 
@@ -101,11 +109,11 @@ public final class ImageDriver extends LookedUpDriver {
   }
 
   /** Where the user can name an image. An AWSMachine cannot change. */
-  private static String imageField(PartTry attempt) {
+  private static Diagnosis nameImageField(Diagnosis diagnosis, PartTry attempt, String rest) {
     return ofBastion(attempt)
-        ? "spec.bastion.ami"
-        : field(attempt, "ami.id")
-            + (attempt.owner().kind().equals("AWSMachine") ? " in a new template" : "");
+        ? diagnosis.naming("spec.bastion.ami", false, rest)
+        : diagnosis.naming(
+            field(attempt, "ami.id"), attempt.owner().kind().equals("AWSMachine"), rest);
   }
 
   private Uni<String> architecture(PartTry attempt, String type) {
@@ -145,21 +153,23 @@ public final class ImageDriver extends LookedUpDriver {
               if (!found.isEmpty()) {
                 return Uni.createFrom().item(Optional.of(found.get(0).imageId()));
               }
-              String problem =
-                  ("Expected a %s image of owner %s named %s, found none in %s: publish one"
-                          + " or set %s")
-                      .formatted(
-                          cpu,
-                          image.owner(),
-                          search.namePattern(image.version()),
-                          attempt.account().scope(),
-                          imageField(attempt));
+              Diagnosis problem =
+                  Diagnosis.of(
+                          "Expected a %s image of owner %s named %s, found none in %s"
+                              .formatted(
+                                  cpu,
+                                  image.owner(),
+                                  search.namePattern(image.version()),
+                                  attempt.account().scope()))
+                      .fix("publish one or set");
               Uni<String> suggestion =
                   suggestsVersions ? search.suggestVersions(cpu) : Uni.createFrom().item("");
               return suggestion.flatMap(
                   text ->
                       Uni.createFrom()
-                          .failure(AwsFailures.exception(Category.NOT_YET, problem + text)));
+                          .failure(
+                              CloudException.of(
+                                  Category.NOT_YET, nameImageField(problem, attempt, text))));
             });
   }
 }

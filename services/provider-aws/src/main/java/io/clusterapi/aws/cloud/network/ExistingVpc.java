@@ -1,11 +1,11 @@
 package io.clusterapi.aws.cloud.network;
 
 import io.clusterapi.aws.cloud.client.AwsCalls;
-import io.clusterapi.aws.cloud.client.AwsFailures;
 import io.clusterapi.aws.cloud.driver.PublicSubnets;
 import io.clusterapi.aws.planning.ExistingNetwork;
 import io.clusterapi.aws.planning.Ipv6;
 import io.clusterapi.aws.planning.Params;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.PartTry;
@@ -122,11 +122,14 @@ final class ExistingVpc {
   }
 
   private static CloudException lacksRange(String id) {
-    return AwsFailures.exception(
+    return CloudException.of(
         Category.NOT_YET,
-        ("spec.network.vpc.ipv6: expected an IPv4 and an IPv6 range in the VPC and in each"
-                + " subnet, found only one in %s: add the other range in AWS")
-            .formatted(id));
+        Diagnosis.at(
+                "spec.network.vpc.ipv6",
+                ("expected an IPv4 and an IPv6 range in the VPC and in each subnet, found only"
+                        + " one in %s")
+                    .formatted(id))
+            .fix("add the other range in AWS"));
   }
 
   private Uni<List<Subnet>> subnets(
@@ -148,13 +151,16 @@ final class ExistingVpc {
               List<String> missing = new ArrayList<>(wanted);
               found.forEach(subnet -> missing.remove(subnet.subnetId()));
               if (!missing.isEmpty()) {
-                throw AwsFailures.exception(
+                throw CloudException.of(
                     Category.NOT_YET,
-                    "spec.network.subnets: expected %s in VPC %s, found only %s: correct the list"
-                        .formatted(
-                            missing,
-                            vpc,
-                            answer.subnets().stream().map(Subnet::subnetId).toList()));
+                    Diagnosis.at(
+                            "spec.network.subnets",
+                            "expected %s in VPC %s, found only %s"
+                                .formatted(
+                                    missing,
+                                    vpc,
+                                    answer.subnets().stream().map(Subnet::subnetId).toList()))
+                        .fix("correct the list"));
               }
               return found;
             });

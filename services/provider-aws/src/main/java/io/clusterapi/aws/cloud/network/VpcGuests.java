@@ -4,6 +4,8 @@ import io.clusterapi.aws.cloud.client.AwsCalls;
 import io.clusterapi.aws.cloud.client.AwsFailures;
 import io.clusterapi.aws.planning.AwsTags;
 import io.clusterapi.aws.planning.PartKinds;
+import io.clusterapi.model.check.Diagnosis;
+import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.PartTry;
 import io.smallrye.mutiny.Uni;
@@ -29,10 +31,15 @@ final class VpcGuests {
     if (isMarked(vpcTags)
         && subnets.stream()
             .anyMatch(one -> isMarked(one.tags()) && AwsCalls.tagged(one.tags(), ofName))) {
-      throw AwsFailures.exception(
+      throw CloudException.of(
           Category.NOT_YET,
-          "spec.network.vpc.id: %s belongs to a cluster that is also named %s: create this cluster again with another name. If that cluster no longer exists, remove the tag %s from the VPC instead"
-              .formatted(vpc, name, AwsTags.OWNER_UID));
+          Diagnosis.at(
+                  "spec.network.vpc.id",
+                  "%s belongs to a cluster that is also named %s".formatted(vpc, name))
+              .fix(
+                  ("create this cluster again with another name. If that cluster no longer exists,"
+                          + " remove the tag %s from the VPC instead")
+                      .formatted(AwsTags.OWNER_UID)));
     }
   }
 

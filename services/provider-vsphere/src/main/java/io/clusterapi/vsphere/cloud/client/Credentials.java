@@ -3,6 +3,8 @@ package io.clusterapi.vsphere.cloud.client;
 import io.clusterapi.loop.credential.CredentialChanges;
 import io.clusterapi.loop.credential.Origin;
 import io.clusterapi.loop.operation.OperationFailure;
+import io.clusterapi.model.check.Diagnosis;
+import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.secret.SecretValues;
 import io.clusterapi.vsphere.planning.VCenterAccount;
@@ -56,11 +58,12 @@ public interface Credentials {
 
   private static Login own(VCenterAccount account, VSphereSettings settings) {
     if (settings.username().isEmpty() || settings.password().isEmpty()) {
-      throw VSphereFailures.exception(
+      throw CloudException.of(
           Category.UNAUTHORIZED,
-          "The VSphereCluster has no spec.identityRef, and the provider has no default"
-              + " credentials: set spec.identityRef, or capi.vsphere.username and"
-              + " capi.vsphere.password");
+          Diagnosis.of(
+                  "The VSphereCluster has no spec.identityRef, and the provider has no default"
+                      + " credentials")
+              .fix("set spec.identityRef, or capi.vsphere.username and capi.vsphere.password"));
     }
     checkServer(
         account,
@@ -95,12 +98,15 @@ public interface Credentials {
   private static void checkServer(
       VCenterAccount account, VSphereSettings settings, String servers, String whose, String list) {
     if (settings.endpoint().isEmpty() && !new AllowedServers(servers).allow(account)) {
-      throw VSphereFailures.exception(
+      throw CloudException.of(
           Category.UNAUTHORIZED,
-          ("spec.server is %s, and %s may not be used with that server. Ask an administrator to"
-                  + " add the server to %s, or reference a Secret with your own credentials in"
-                  + " spec.identityRef")
-              .formatted(account.server(), whose, list));
+          Diagnosis.of(
+                  "spec.server is %s, and %s may not be used with that server"
+                      .formatted(account.server(), whose))
+              .fix(
+                  ("Ask an administrator to add the server to %s, or reference a Secret with your"
+                          + " own credentials in spec.identityRef")
+                      .formatted(list)));
     }
   }
 

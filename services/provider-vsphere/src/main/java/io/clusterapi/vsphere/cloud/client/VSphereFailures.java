@@ -2,6 +2,7 @@ package io.clusterapi.vsphere.cloud.client;
 
 import io.clusterapi.failure.PlainWords;
 import io.clusterapi.loop.operation.OperationFailure;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure;
 import io.clusterapi.provider.driver.CloudFailure.Category;
@@ -68,23 +69,26 @@ public final class VSphereFailures {
       return fault(action, fault);
     }
     if (failure instanceof SSLException) {
-      return exception(
+      return CloudException.of(
           Category.UNAUTHORIZED,
-          action
-              + ": vCenter's certificate is not trusted: set spec.thumbprint to its fingerprint,"
-              + " or add its CA to the provider's trust store");
+          Diagnosis.of("%s: vCenter's certificate is not trusted".formatted(action))
+              .fix(
+                  "set spec.thumbprint to its fingerprint, or add its CA to the provider's trust store"));
     }
     if (failure instanceof ConnectException) {
-      return exception(
+      return CloudException.of(
           Category.NOT_YET,
-          action + ": vCenter cannot be reached: check spec.server and the network");
+          Diagnosis.of("%s: vCenter cannot be reached".formatted(action))
+              .fix("check spec.server and the network"));
     }
     return new CloudException(
         new CloudFailure(
             Category.UNKNOWN_OUTCOME,
             "",
-            "%s got no answer from vCenter%s; the provider checks the result before it tries again"
-                .formatted(action, PlainWords.inBrackets(failure)),
+            Diagnosis.of(
+                    "%s got no answer from vCenter%s"
+                        .formatted(action, PlainWords.inBrackets(failure)))
+                .meanwhile("the provider checks the result before it tries again"),
             Optional.empty()),
         failure);
   }

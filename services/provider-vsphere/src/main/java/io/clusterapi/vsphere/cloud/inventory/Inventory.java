@@ -1,12 +1,13 @@
 package io.clusterapi.vsphere.cloud.inventory;
 
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.provider.check.planning.Alternatives;
+import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.vsphere.cloud.client.ManagedObject;
 import io.clusterapi.vsphere.cloud.client.Properties;
 import io.clusterapi.vsphere.cloud.client.VSphereCalls;
-import io.clusterapi.vsphere.cloud.client.VSphereFailures;
 import io.clusterapi.vsphere.cloud.client.XmlNode;
 import io.clusterapi.vsphere.planning.Params;
 import io.smallrye.mutiny.Uni;
@@ -161,14 +162,16 @@ public final class Inventory {
             .map(XmlNode::reference)
             .orElseThrow(
                 () ->
-                    VSphereFailures.exception(
+                    CloudException.of(
                         Category.INVALID,
-                        ("spec.snapshot: snapshot %s does not exist, template %s has %s: name an"
-                                + " existing snapshot, or none, in a new template")
-                            .formatted(
-                                source.snapshot(),
-                                source.template(),
-                                all.stream().map(one -> one.at("name")).toList()))));
+                        Diagnosis.at(
+                                "spec.snapshot",
+                                "snapshot %s does not exist, template %s has %s"
+                                    .formatted(
+                                        source.snapshot(),
+                                        source.template(),
+                                        all.stream().map(one -> one.at("name")).toList()))
+                            .fixInTemplate("name an existing snapshot, or none,"))));
   }
 
   private static void collect(XmlNode snapshot, List<XmlNode> all) {
@@ -341,15 +344,12 @@ public final class Inventory {
     if (found.size() == 1) {
       return found.get(0);
     }
-    throw VSphereFailures.exception(
-        found.isEmpty() ? Category.NOT_YET : Category.INVALID,
-        "%s: %s: %s"
-            .formatted(
-                field,
-                Finder.problem(kind, center, name, found),
-                found.isEmpty()
-                    ? "correct the name in a new template, or create it"
-                    : "use the full path of one of them in a new template"));
+    Diagnosis problem = Diagnosis.at(field, Finder.problem(kind, center, name, found));
+    throw found.isEmpty()
+        ? CloudException.of(
+            Category.NOT_YET, problem.fixInTemplate("correct the name", ", or create it"))
+        : CloudException.of(
+            Category.INVALID, problem.fixInTemplate("use the full path of one of them"));
   }
 
   private static boolean isSet(String text) {

@@ -1,5 +1,7 @@
 package io.clusterapi.vsphere.cloud.machine;
 
+import io.clusterapi.model.check.Diagnosis;
+import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.vsphere.cloud.client.ManagedObject;
@@ -79,12 +81,13 @@ public final class StoragePolicies {
   }
 
   private static RuntimeException missing(String name, List<XmlNode> all) {
-    return VSphereFailures.exception(
+    return CloudException.of(
         Category.NOT_YET,
-        ("spec.storagePolicyName: storage policy %s does not exist, vCenter has %s: name one of"
-                    + " them in a new")
-                .formatted(name, all.stream().map(profile -> profile.at("name")).toList())
-            + " template, or create it");
+        Diagnosis.at(
+                "spec.storagePolicyName",
+                "storage policy %s does not exist, vCenter has %s"
+                    .formatted(name, all.stream().map(profile -> profile.at("name")).toList()))
+            .fixInTemplate("name one of them", ", or create it"));
   }
 
   /**

@@ -9,6 +9,7 @@ import io.clusterapi.model.admission.NewValues;
 import io.clusterapi.model.admission.Problems;
 import io.clusterapi.model.admission.Rules;
 import io.clusterapi.model.admission.Trees;
+import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.model.schema.FieldError;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -176,8 +177,8 @@ final class AzureClusterRules implements Rules {
 
   /** Whether a condition reports a failure of a part whose key begins so. */
   static boolean hasFailed(ObjectNode stored, String part) {
-    return Trees.at(stored, "status.conditions").findValuesAsText("message").stream()
-        .anyMatch(message -> message.startsWith(part));
+    return ConditionCause.findAll(stored, ConditionCause.Code.CloudResourceFailed)
+        .anyMatch(cause -> cause.subject().startsWith(part));
   }
 
   // A peering cannot be led to another network.

@@ -7,6 +7,7 @@ import io.clusterapi.model.admission.ChangedPaths;
 import io.clusterapi.model.admission.Problems;
 import io.clusterapi.model.admission.Rules;
 import io.clusterapi.model.admission.Trees;
+import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.model.infrastructure.azure.AzureFieldRules;
 import java.util.List;
 import java.util.Optional;
@@ -94,8 +95,8 @@ final class AzureMachinePoolRules implements Rules {
     }
     // Released builds stored another region, which the user must be able to take back.
     boolean misplaced =
-        Trees.at(old, "status.conditions").findValuesAsText("message").stream()
-            .anyMatch(message -> message.startsWith(LOCATION));
+        ConditionCause.findAll(old, ConditionCause.Code.FieldRejected)
+            .anyMatch(cause -> cause.subject().equals(LOCATION));
     if (!Trees.text(old, "spec.providerID").isEmpty()
         && !misplaced
         && !region(object).equalsIgnoreCase(region(old))) {
