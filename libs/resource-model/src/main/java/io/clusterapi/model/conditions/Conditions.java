@@ -126,6 +126,7 @@ public final class Conditions {
             condition.getReason(),
             condition.getMessage());
     after.setObservedGeneration(observedGeneration);
+    after.getAdditionalProperties().putAll(condition.getAdditionalProperties());
     boolean sameStatus = before != null && condition.getStatus().equals(before.getStatus());
     after.setLastTransitionTime(
         sameStatus && before.getLastTransitionTime() != null

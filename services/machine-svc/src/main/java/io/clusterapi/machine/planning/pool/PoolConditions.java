@@ -1,5 +1,6 @@
 package io.clusterapi.machine.planning.pool;
 
+import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.events.BootstrapObserved;
 import io.clusterapi.events.ReportedCondition;
 import io.clusterapi.machine.planning.machine.MachineConditions;
@@ -138,11 +139,11 @@ final class PoolConditions {
     }
     return obstacles.isEmpty() || !scaling.getStatus().equals(Conditions.TRUE)
         ? scaling
-        : Conditions.of(
+        : ConditionCause.of(ConditionCause.Code.PreflightFailed).addTo(Conditions.of(
             scaling.getType(),
             true,
             scaling.getReason(),
-            scaling.getMessage() + " is blocked because:\n* " + String.join("\n* ", obstacles));
+            scaling.getMessage() + " is blocked because:\n* " + String.join("\n* ", obstacles)));
   }
 
   private static List<ObjectReference> nodes(List<Machine> machines) {

@@ -1,5 +1,7 @@
 package io.clusterapi.aws.cloud.balancer;
 
+import io.clusterapi.model.check.Diagnosis;
+import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.aws.cloud.client.AwsCalls;
 import io.clusterapi.aws.cloud.client.AwsFailures;
 import io.clusterapi.aws.planning.Balancer;
@@ -51,9 +53,8 @@ public final class BalancerSubnetDriver extends LookedUpDriver {
                     .map(subnet -> PartOutcome.ready(id, Map.of("zone", subnet.availabilityZone())))
                     .orElseThrow(
                         () ->
-                            AwsFailures.exception(
+                            CloudException.of(
                                 Category.NOT_YET,
-                                "%s.subnets: the VPC %s has no subnet %s: correct the list"
-                                    .formatted(Balancer.ofPart(attempt.key()).field(), vpc, id))));
+                                Diagnosis.at("%s.subnets".formatted(Balancer.ofPart(attempt.key()).field()), "the VPC %s has no subnet %s".formatted(vpc, id)).fix("correct the list"))));
   }
 }
