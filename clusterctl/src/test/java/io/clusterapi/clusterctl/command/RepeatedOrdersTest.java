@@ -13,7 +13,6 @@ import io.clusterapi.model.OperationKinds;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.Manifests;
 import io.clusterapi.model.operations.EtcdSnapshot;
-import io.clusterapi.model.waiting.Phrases;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -180,7 +179,8 @@ class RepeatedOrdersTest extends CommandTest {
     assertThat(call(1, RESTORE)).contains("no quorum", "--again");
     assertThat(orders()).hasSize(1);
 
-    breakControlPlane(Phrases.NO_HOST);
+    breakControlPlane("Reworded");
+ first("KubeadmControlPlane").withObject("/status/conditions/0/cause").put("code", "ControlPlaneLost");
     call(0, RESTORE);
     assertThat(orders()).hasSize(2);
   }

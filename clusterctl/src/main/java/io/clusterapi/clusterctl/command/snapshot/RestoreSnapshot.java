@@ -1,5 +1,6 @@
 package io.clusterapi.clusterctl.command.snapshot;
 
+import io.clusterapi.model.conditions.ConditionCause;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.Failure;
@@ -15,7 +16,6 @@ import io.clusterapi.model.Kinds;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.move.MovingObjects;
 import io.clusterapi.model.operations.EtcdSnapshot;
-import io.clusterapi.model.waiting.Phrases;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
@@ -185,7 +185,7 @@ final class RestoreSnapshot implements Runnable {
     if (problem.isEmpty()) {
       return true;
     }
-    if (problem.get().startsWith(Phrases.NO_HOST)) {
+    if (ConditionCause.find(StatusConditions.find(controlPlane, "Available"), ConditionCause.Code.ControlPlaneLost).isPresent()) {
       return false;
     }
     String since =

@@ -1,5 +1,7 @@
 package io.clusterapi.loop.history;
 
+import io.clusterapi.planning.Note;
+import java.util.Objects;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.events.Act;
 import io.clusterapi.events.ChangeType;
@@ -15,9 +17,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Makes the history's records from journal entries. */
 public final class ChangeRecords {
@@ -26,16 +25,6 @@ public final class ChangeRecords {
 
   private static final int MAX_ACTS = 16;
   private static final int MAX_TEXT = 1_000;
-
-  /** The API notes each request with one of these reasons, and a message of the form below. */
-  private static final Set<String> API_REASONS =
-      Set.of("Created", "Updated", "StatusUpdated", "Applied", "Scaled", "DeletionRequested");
-
-  /**
-   * The journal stores a request's author only in this form, which all releases read. The user's
-   * name ends at the first "with", since the user chooses the manager's name.
-   */
-  private static final Pattern REQUEST = Pattern.compile("by (.+?) with (.*)", Pattern.DOTALL);
 
   /** A record with its key. */
   public record Keyed(RecordKey key, ObjectChanged change) {}
@@ -86,10 +75,10 @@ public final class ChangeRecords {
                             new Act(
                                 act.reason(),
                                 shorten(act.message()),
-                                JournalEntry.Act.conditionOf(act.message())))
+                                act.condition()))
                     .toList());
     findRequest(entry)
-        .ifPresent(by -> change.setUser(shorten(by.group(1))).setManager(shorten(by.group(2))));
+        .ifPresent(by -> change.setUser(shorten(by.user())).setManager(shorten(by.manager())));
     if (entry.previous() != null && (entry.aspects() & JournalEntry.DESIRED) != 0) {
       change.setHiddenChanges(
           HiddenChanges.find(entry.previous().object(), object, redacted).stream()
@@ -147,12 +136,8 @@ public final class ChangeRecords {
     };
   }
 
-  private static Optional<Matcher> findRequest(JournalEntry entry) {
-    return entry.acts().stream()
-        .filter(act -> API_REASONS.contains(act.reason()))
-        .map(act -> REQUEST.matcher(act.message()))
-        .filter(Matcher::matches)
-        .findFirst();
+  private static Optional<Note.Author> findRequest(JournalEntry entry) {
+ return entry.acts().stream().map(JournalEntry.Act::author).filter(Objects::nonNull).findFirst();
   }
 
   /** Writes a redacted object, and removes parts from it until it fits. */

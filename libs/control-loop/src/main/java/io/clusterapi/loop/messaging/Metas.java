@@ -75,7 +75,7 @@ public final class Metas {
     return acts.stream()
         .map(
             act ->
-                new Act(act.reason(), act.message(), JournalEntry.Act.conditionOf(act.message())))
+                new Act(act.reason(), act.message(), act.condition()))
         .toList();
   }
 

@@ -1,13 +1,14 @@
 package io.clusterapi.loop.persistence;
 
+import io.clusterapi.planning.Note;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.clusterapi.model.conditions.LegacyMessages;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.model.redaction.TextRedaction;
 import io.clusterapi.schemas.RecordKey;
 import java.time.Instant;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * One committed step, in order of revision.
@@ -57,20 +58,25 @@ public record JournalEntry(
     REMEMBERED
   }
 
-  /** Reason and message of one act. It is stored without secrets, and read back without them. */
-  public record Act(String reason, String message) {
-    /** The journal marks a condition's new status only by this form, which all releases write. */
-    private static final Pattern TURNED =
-        Pattern.compile("(\\S+): (\\w+ -> )?(True|False|Unknown)");
-
+  /**
+   * One act, with the fields of its {@link Note}. It is stored without secrets, and read back
+   * without them.
+   *
+   * @param condition null in the rows of releases up to 0.7, which have only reason and message
+   */
+  public record Act(String reason, String message, String condition, @JsonInclude(JsonInclude.Include.NON_NULL) Note.Author author) {
     public Act {
       message = TextRedaction.redact(message);
+      if (condition == null) {
+        condition = LegacyMessages.readTurnedCondition(message);
+        author = LegacyMessages.findRequest(reason, message).map(request -> new Note.Author(request.user(), request.manager())).orElse(null);
+      } else if (author != null) {
+        author = new Note.Author(TextRedaction.redact(author.user()), TextRedaction.redact(author.manager()));
+      }
     }
 
-    /** The type of the condition whose new status an act with this message reports; else empty. */
-    public static String conditionOf(String message) {
-      Matcher turned = TURNED.matcher(message);
-      return turned.matches() ? turned.group(1) : "";
+    public Act(String reason, String message) {
+      this(reason, message, "", null);
     }
   }
 

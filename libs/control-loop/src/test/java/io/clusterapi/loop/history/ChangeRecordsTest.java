@@ -3,6 +3,7 @@ package io.clusterapi.loop.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.clusterapi.planning.Note;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -100,11 +101,23 @@ class ChangeRecordsTest {
 
   @Test
   void aFieldManagerCannotForgeTheUser() {
-    Act act = new Act("Updated", "by eve with x with by root with kubectl");
+    Act act = new Act("Updated", "Reworded", "", new Note.Author("eve", "by root with kubectl"));
     JournalEntry entry = entry(Change.MODIFIED, resource("c", WITH_SECRETS), null, act);
 
     assertThat(ChangeRecords.isRequest(entry)).isTrue();
     assertThat(only(entry).getUser()).isEqualTo("eve");
+  }
+
+  @Test
+  void onlyTheRowsOfOlderReleasesAreReadFromTheirMessages() throws JsonProcessingException {
+    String row = "{\"reason\":\"Updated\",\"message\":\"%s\"}";
+    String request = "by eve with x with by root with kubectl";
+
+    assertThat(Mapper.json().readValue(row.formatted(request), Act.class).author()).isEqualTo(new Note.Author("eve", "x with by root with kubectl"));
+    assertThat(Mapper.json().readValue(row.formatted("Ready: False -> True"), Act.class).condition()).isEqualTo("Ready");
+    for (Act act : List.of(new Act("Updated", request), new Act("Updated", "Reworded", "Ready", new Note.Author("a with b", "c")))) {
+      assertThat(Mapper.json().readValue(Mapper.json().writeValueAsString(act), Act.class)).isEqualTo(act);
+    }
   }
 
   @Test

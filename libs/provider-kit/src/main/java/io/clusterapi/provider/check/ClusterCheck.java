@@ -1,5 +1,6 @@
 package io.clusterapi.provider.check;
 
+import io.clusterapi.model.check.Diagnosis;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.ServiceDefinition;
@@ -211,15 +212,14 @@ public final class ClusterCheck {
   }
 
   private boolean isRefused(Site site, Parts parts) {
-    Optional<String> refusal = site.dryRun().refusal().apply(parts);
+    Optional<Diagnosis> refusal = site.dryRun().refusal().apply(parts);
     refusal.ifPresent(
-        message -> {
-          boolean ofIdentity = site.group().isEmpty() && message.contains("Identity");
+        diagnosis -> { boolean ofIdentity = site.group().isEmpty() && diagnosis.field().startsWith("spec.identityRef");
           Question question =
               ofIdentity
                   ? site.question(Subjects.CREDENTIALS, "spec.identityRef", CORRECT)
                   : site.question(Subjects.MANIFEST, "", CORRECT);
-          findings.add(Complaints.failed(question, site, message));
+          findings.add(Complaints.failed(question, site, diagnosis));
         });
     return refusal.isPresent();
   }

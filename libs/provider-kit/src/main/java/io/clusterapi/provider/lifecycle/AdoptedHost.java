@@ -1,5 +1,6 @@
 package io.clusterapi.provider.lifecycle;
 
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.events.Act;
 import io.clusterapi.events.Owner;
 import io.clusterapi.events.ProvisionMachine;
@@ -103,12 +104,12 @@ public final class AdoptedHost<M extends HasMetadata, C extends HasMetadata> {
           "%s %s belongs to another instance. Remove one of the two"
               .formatted(object.getKind(), host.name()));
     }
-    Optional<String> refusal =
+    Optional<Diagnosis> refusal =
         controller
             .refusal(object)
             .or(() -> controller.refusal(object, context.cluster(), snapshot));
     if (refusal.isPresent()) {
-      throw new Refused(refusal.get());
+      throw new Refused(refusal.get().message());
     }
     return this;
   }

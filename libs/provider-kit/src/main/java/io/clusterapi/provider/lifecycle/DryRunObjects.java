@@ -41,7 +41,7 @@ public final class DryRunObjects {
                     parts ->
                         controller
                             .refusal(object, parts, snapshot)
-                            .map(InfraClusterController.Refusal::message)));
+                            .map(InfraClusterController.Refusal::diagnosis)));
   }
 
   /** One machine of a group, in one failure domain. */

@@ -1,5 +1,6 @@
 package io.clusterapi.provider.lifecycle;
 
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.ClusterObserved;
 import io.clusterapi.events.DeletionStage;
@@ -130,8 +131,17 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
 
   protected abstract void reportRefusal(C object, Refusal refusal, ClusterSnapshot snapshot);
 
-  /** Sets the conditions that say what the deletion waits for. */
+  /**
+   * Sets the conditions that say what the deletion waits for.
+   *
+   * @param waitingFor a failure, or empty while the deletion proceeds
+   */
   protected abstract void reportRemoval(C object, String waitingFor, ClusterSnapshot snapshot);
+
+  /** The same for a deletion that waits for machines, which is no failure. */
+  protected void reportAwaitedMachines(C object, String message, ClusterSnapshot snapshot) {
+    reportRemoval(object, message, snapshot);
+  }
 
   /**
    * A declared field that the provider does not support.
@@ -140,7 +150,15 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
    * @param reason CamelCase
    * @param message what was expected, what was found, what to do
    */
-  public record Refusal(String condition, String reason, String message) {}
+  public record Refusal(String condition, String reason, Diagnosis diagnosis) {
+    public Refusal(String condition, String reason, String message) {
+      this(condition, reason, Diagnosis.of(message));
+    }
+
+    public String message() {
+      return diagnosis.message();
+    }
+  }
 
   @Override
   public final ResourcePlan<C> plan(C object, ClusterSnapshot snapshot) {
@@ -252,7 +270,7 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
           object, snapshot.memory(object, Parts.class).orElse(Parts.NONE), snapshot)) {
         return plan.build();
       }
-      reportRemoval(
+      reportAwaitedMachines(
           object,
           "Waiting for %d machines to be deleted: %s"
               .formatted(

@@ -1,5 +1,6 @@
 package io.clusterapi.provider.lifecycle;
 
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.ClusterObserved;
 import io.clusterapi.events.MachineDesired;
@@ -98,7 +99,7 @@ public abstract class InfraMachineController<
    * The unsupported fields of this machine, in one sentence; empty if the provider supports
    * everything.
    */
-  protected Optional<String> refusal(M object) {
+  protected Optional<Diagnosis> refusal(M object) {
     return Optional.empty();
   }
 
@@ -106,7 +107,7 @@ public abstract class InfraMachineController<
    * Why this cluster may not have the host, in one sentence; empty if it may. Asked until a part of
    * the host exists.
    */
-  protected Optional<String> refusal(M object, C cluster, ClusterSnapshot snapshot) {
+  protected Optional<Diagnosis> refusal(M object, C cluster, ClusterSnapshot snapshot) {
     return Optional.empty();
   }
 
@@ -114,7 +115,7 @@ public abstract class InfraMachineController<
    * Why the machine's fields cannot work in its failure domain, in one sentence. Asked until a part
    * of the host exists.
    */
-  protected Optional<String> conflict(M object, HostContext<C> context) {
+  protected Optional<Diagnosis> conflict(M object, HostContext<C> context) {
     return Optional.empty();
   }
 
@@ -222,9 +223,9 @@ public abstract class InfraMachineController<
             snapshot);
         return plan.build();
       }
-      Optional<String> refusal = refusal(object);
+      Optional<Diagnosis> refusal = refusal(object);
       if (refusal.isPresent()) {
-        reportWaiting(object, NOT_SUPPORTED, refusal.get(), snapshot);
+        reportWaiting(object, NOT_SUPPORTED, refusal.get().message(), snapshot);
         return plan.build();
       }
       if (infrastructure.filter(InfraContract::isClusterProvisioned).isEmpty()) {
@@ -235,16 +236,16 @@ public abstract class InfraMachineController<
             snapshot);
         return plan.build();
       }
-      Optional<String> forbidden =
+      Optional<Diagnosis> forbidden =
           infrastructure.flatMap(found -> refusal(object, found, snapshot));
       if (forbidden.isPresent()) {
-        reportWaiting(object, NOT_PERMITTED, forbidden.get(), snapshot);
+        reportWaiting(object, NOT_PERMITTED, forbidden.get().message(), snapshot);
         return plan.build();
       }
-      Optional<String> conflict =
+      Optional<Diagnosis> conflict =
           conflict(object, context(infrastructure.orElseThrow(), request.get(), snapshot));
       if (conflict.isPresent()) {
-        reportWaiting(object, NOT_SUPPORTED, conflict.get(), snapshot);
+        reportWaiting(object, NOT_SUPPORTED, conflict.get().message(), snapshot);
         return plan.build();
       }
       boolean isNew = remembered.parts().isEmpty();

@@ -1,5 +1,6 @@
 package io.clusterapi.provider.lifecycle;
 
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.DeletionStage;
 import io.clusterapi.events.MachineDesired;
@@ -79,7 +80,12 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
   public record Group(int capacity, List<PoolInstance> instances) {}
 
   /** Why a pool is not ready. A failure needs a person; other obstacles pass. */
-  public record Obstacle(String reason, String message, boolean failure) {}
+  public record Obstacle(String reason, String message, boolean failure, String field) {
+    /** An obstacle that concerns no single field of the spec. */
+    public Obstacle(String reason, String message, boolean failure) {
+      this(reason, message, failure, "");
+    }
+  }
 
   protected abstract String finalizer();
 
@@ -93,13 +99,13 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
   protected abstract Account account(C cluster, ClusterSnapshot snapshot);
 
   /** Why the provider makes no call for this pool, in one sentence; empty if it may. */
-  protected abstract Optional<String> refusal(
+  protected abstract Optional<Diagnosis> refusal(
       P object, PoolContext<C> context, Parts parts, ClusterSnapshot snapshot);
 
   protected abstract DesiredParts desired(P object, PoolContext<C> context, Parts parts);
 
   /** Why the group differs from its declaration although no call fails, in one sentence. */
-  protected abstract Optional<String> problem(P object, PoolContext<C> context, Parts parts);
+  protected abstract Optional<Diagnosis> problem(P object, PoolContext<C> context, Parts parts);
 
   /**
    * @param replicas of the MachinePool, for limits in percent
@@ -278,7 +284,7 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
     Optional<String> refusal =
         new PoolCreation<>(this)
             .findNamesake(object, snapshot)
-            .or(() -> refusal(permitted(scope), context, scope.memory(), snapshot));
+            .or(() -> refusal(permitted(scope), context, scope.memory(), snapshot).map(Diagnosis::message));
     if (refusal.isPresent()) {
       return Optional.of(new Obstacle(InfraMachineController.NOT_PERMITTED, refusal.get(), true));
     }
@@ -303,7 +309,7 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
         .or(
             () ->
                 problem(marked, context, plan.parts())
-                    .map(message -> new Obstacle("ScalingFailed", message, true)))
+                    .map(found -> new Obstacle("ScalingFailed", found.message(), true, found.field())))
         .or(() -> findWait(marked, context, plan.parts()))
         .or(
             () ->

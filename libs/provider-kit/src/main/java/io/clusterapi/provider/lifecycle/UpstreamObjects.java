@@ -1,5 +1,6 @@
 package io.clusterapi.provider.lifecycle;
 
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Controller;
@@ -114,6 +115,6 @@ public final class UpstreamObjects {
         controller.account(object, cluster, snapshot),
         providerId,
         parts -> controller.desired(object, context, parts, snapshot),
-        parts -> controller.refusal(object));
+        parts -> controller.refusal(object).map(Diagnosis::message));
   }
 }

@@ -1,5 +1,6 @@
 package io.clusterapi.provider.part;
 
+import io.clusterapi.model.check.Diagnosis;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Optional;
 import java.util.function.Function;
@@ -15,4 +16,4 @@ public record DryRunObject(
     PartOwner owner,
     Account account,
     Function<Parts, DesiredParts> desired,
-    Function<Parts, Optional<String>> refusal) {}
+    Function<Parts, Optional<Diagnosis>> refusal) {}

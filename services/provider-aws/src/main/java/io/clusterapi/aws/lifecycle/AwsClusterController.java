@@ -121,7 +121,12 @@ public final class AwsClusterController extends InfraClusterController<AWSCluste
 
   @Override
   protected void reportRemoval(AWSCluster object, String waitingFor, ClusterSnapshot snapshot) {
-    new ClusterReporting(object, Parts.NONE, snapshot.now()).removing(waitingFor);
+    new ClusterReporting(object, Parts.NONE, snapshot.now()).removing(waitingFor, !waitingFor.isEmpty());
+  }
+
+  @Override
+  protected void reportAwaitedMachines(AWSCluster object, String message, ClusterSnapshot snapshot) {
+    new ClusterReporting(object, Parts.NONE, snapshot.now()).removing(message, false);
   }
 
   @Override

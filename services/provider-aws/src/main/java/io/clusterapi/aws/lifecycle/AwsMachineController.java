@@ -1,5 +1,6 @@
 package io.clusterapi.aws.lifecycle;
 
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.aws.planning.AwsNames;
 import io.clusterapi.aws.planning.EksNetwork;
 import io.clusterapi.aws.planning.ExistingNetwork;
@@ -59,20 +60,20 @@ public final class AwsMachineController
   }
 
   @Override
-  protected Optional<String> refusal(AWSMachine object) {
+  protected Optional<Diagnosis> refusal(AWSMachine object) {
     return Unsupported.in(object);
   }
 
   @Override
-  protected Optional<String> refusal(
+  protected Optional<Diagnosis> refusal(
       AWSMachine object, AWSCluster cluster, ClusterSnapshot snapshot) {
     return PrincipalUsage.refusal(cluster, snapshot)
-        .map(Refusal::message)
+        .map(Refusal::diagnosis)
         .or(() -> UnsupportedIpv6.in(object.getSpec(), cluster.getSpec()))
         .or(() -> hiddenFromNodeadm(object, snapshot));
   }
 
-  private static Optional<String> hiddenFromNodeadm(AWSMachine object, ClusterSnapshot snapshot) {
+  private static Optional<Diagnosis> hiddenFromNodeadm(AWSMachine object, ClusterSnapshot snapshot) {
     boolean plain =
         object.getSpec().cloudInit != null
             && Boolean.TRUE.equals(object.getSpec().cloudInit.insecureSkipSecretsManager);
@@ -81,9 +82,7 @@ public final class AwsMachineController
         .filter(machine -> !plain && NodeadmAdoption.isNodeadm(machine.getBootstrapRef()))
         .map(
             machine ->
-                "spec.cloudInit.insecureSkipSecretsManager: nodeadm reads only the user"
-                    + " data and cannot fetch bootstrap data from a secret: set it to true in a"
-                    + " new template");
+                Diagnosis.at("spec.cloudInit.insecureSkipSecretsManager", "nodeadm reads only the user data and cannot fetch bootstrap data from a secret").fixInTemplate("set it to true"));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.clusterapi.aws.lifecycle;
 
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.aws.planning.AwsNames;
 import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.aws.planning.PoolParams;
@@ -80,10 +81,10 @@ public final class AwsPoolController extends InfraPoolController<AWSMachinePool,
 
   /** An existing group keeps its subnets when a zone is wrong, so that it still scales. */
   @Override
-  protected Optional<String> refusal(
+  protected Optional<Diagnosis> refusal(
       AWSMachinePool pool, PoolContext<AWSCluster> context, Parts parts, ClusterSnapshot snapshot) {
     return PrincipalUsage.refusal(context.cluster(), snapshot)
-        .map(InfraClusterController.Refusal::message)
+        .map(InfraClusterController.Refusal::diagnosis)
         .or(() -> parts.empty() ? new PoolParts(pool, context).obstacle() : Optional.empty());
   }
 
@@ -94,11 +95,11 @@ public final class AwsPoolController extends InfraPoolController<AWSMachinePool,
   }
 
   @Override
-  protected Optional<String> problem(
+  protected Optional<Diagnosis> problem(
       AWSMachinePool pool, PoolContext<AWSCluster> context, Parts parts) {
     return new PoolParts(pool, context)
         .obstacle()
-        .or(() -> state(parts).map(PoolParams.GroupState::problem));
+        .or(() -> state(parts).map(PoolParams.GroupState::problem).map(Diagnosis::of));
   }
 
   @Override

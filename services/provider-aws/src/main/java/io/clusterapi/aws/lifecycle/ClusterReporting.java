@@ -127,8 +127,7 @@ final class ClusterReporting {
    *
    * @param waitingFor remaining machines, or what AWS refuses to delete; may be empty
    */
-  void removing(String waitingFor) {
-    boolean refused = !waitingFor.isEmpty() && !waitingFor.startsWith("Waiting");
+  void removing(String waitingFor, boolean refused) {
     status.conditions =
         new V1Beta1Conditions(status.conditions, now)
             .isFalse(

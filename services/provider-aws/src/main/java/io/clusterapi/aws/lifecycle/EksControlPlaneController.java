@@ -165,7 +165,14 @@ public final class EksControlPlaneController
   protected void reportRemoval(
       AWSManagedControlPlane plane, String waitingFor, ClusterSnapshot snapshot) {
     new EksReporting(plane, snapshot.now())
-        .reportAsNetwork(reporting -> reporting.removing(waitingFor));
+        .reportAsNetwork(reporting -> reporting.removing(waitingFor, !waitingFor.isEmpty()));
+  }
+
+  @Override
+  protected void reportAwaitedMachines(
+      AWSManagedControlPlane plane, String message, ClusterSnapshot snapshot) {
+    new EksReporting(plane, snapshot.now())
+        .reportAsNetwork(reporting -> reporting.removing(message, false));
   }
 
   @Override

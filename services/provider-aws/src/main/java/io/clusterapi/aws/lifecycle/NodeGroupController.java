@@ -1,5 +1,6 @@
 package io.clusterapi.aws.lifecycle;
 
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.aws.planning.AwsNames;
 import io.clusterapi.aws.planning.EksNetwork;
 import io.clusterapi.aws.planning.NodeGroupParams;
@@ -84,17 +85,17 @@ public final class NodeGroupController
   }
 
   @Override
-  protected Optional<String> refusal(
+  protected Optional<Diagnosis> refusal(
       AWSManagedMachinePool pool,
       PoolContext<AWSCluster> context,
       Parts parts,
       ClusterSnapshot snapshot) {
     if (!(context.cluster() instanceof EksNetwork)) {
       return Optional.of(
-          "An AWSManagedMachinePool needs a cluster with an AWSManagedControlPlane: use an AWSMachinePool");
+          Diagnosis.of("An AWSManagedMachinePool needs a cluster with an AWSManagedControlPlane").fix("use an AWSMachinePool"));
     }
     return PrincipalUsage.refusal(context.cluster(), snapshot)
-        .map(InfraClusterController.Refusal::message)
+        .map(InfraClusterController.Refusal::diagnosis)
         .or(() -> parts.empty() ? new NodeGroupParts(pool, context).obstacle() : Optional.empty());
   }
 
@@ -105,11 +106,11 @@ public final class NodeGroupController
   }
 
   @Override
-  protected Optional<String> problem(
+  protected Optional<Diagnosis> problem(
       AWSManagedMachinePool pool, PoolContext<AWSCluster> context, Parts parts) {
     return state(parts)
         .map(NodeGroupParams.State::problem)
-        .or(() -> new NodeGroupParts(pool, context).findChangedZones(parts));
+        .or(() -> new NodeGroupParts(pool, context).findChangedZones(parts)).map(Diagnosis::of);
   }
 
   @Override

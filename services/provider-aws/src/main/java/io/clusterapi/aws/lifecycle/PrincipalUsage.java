@@ -1,5 +1,6 @@
 package io.clusterapi.aws.lifecycle;
 
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.aws.planning.AwsIdentity;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
@@ -38,8 +39,7 @@ final class PrincipalUsage {
       if (!seen.add(identity)) {
         return refuse(
             "InvalidIdentity",
-            "%s gets its credentials from itself: correct spec.sourceIdentityRef"
-                .formatted(identity));
+            Diagnosis.of("%s gets its credentials from itself".formatted(identity)).fix("correct spec.sourceIdentityRef").about("spec.identityRef"));
       }
       Optional<Refusal> refusal = refusal(identity, snapshot);
       if (refusal.isPresent()) {
@@ -66,12 +66,7 @@ final class PrincipalUsage {
       default ->
           refuse(
               "NotSupported",
-              "spec.identityRef.kind: expected %s, %s or %s, found %s"
-                  .formatted(
-                      AwsIdentity.CONTROLLER,
-                      AwsIdentity.STATIC,
-                      AwsIdentity.ROLE,
-                      identity.kind()));
+              Diagnosis.at("spec.identityRef.kind", "expected %s, %s or %s, found %s".formatted(AwsIdentity.CONTROLLER, AwsIdentity.STATIC, AwsIdentity.ROLE, identity.kind())));
     };
   }
 
@@ -79,8 +74,7 @@ final class PrincipalUsage {
     if (!identity.equals(AwsIdentity.OWN)) {
       return refuse(
           "NotSupported",
-          "Expected the provider's own identity to be %s, found %s"
-              .formatted(AwsIdentity.OWN, identity));
+          Diagnosis.of("Expected the provider's own identity to be %s, found %s".formatted(AwsIdentity.OWN, identity)).about("spec.identityRef"));
     }
     // As upstream: without an AWSClusterControllerIdentity all namespaces are allowed.
     return snapshot
@@ -109,17 +103,16 @@ final class PrincipalUsage {
         ? Optional.empty()
         : refuse(
             UNAUTHORIZED,
-            "%s does not allow the namespace %s: add it to spec.allowedNamespaces.list"
-                .formatted(identity, snapshot.namespace()));
+            Diagnosis.of("%s does not allow the namespace %s".formatted(identity, snapshot.namespace())).fix("add it to spec.allowedNamespaces.list").about("spec.identityRef"));
   }
 
   private static Optional<Refusal> missing(AwsIdentity identity) {
     return refuse(
         "PrincipalNotFound",
-        "The cluster needs %s to call AWS, but it does not exist: create it".formatted(identity));
+        Diagnosis.of("The cluster needs %s to call AWS, but it does not exist".formatted(identity)).fix("create it").about("spec.identityRef"));
   }
 
-  private static Optional<Refusal> refuse(String reason, String message) {
-    return Optional.of(new Refusal(AwsConditions.PRINCIPAL, reason, message));
+  private static Optional<Refusal> refuse(String reason, Diagnosis diagnosis) {
+    return Optional.of(new Refusal(AwsConditions.PRINCIPAL, reason, diagnosis));
   }
 }

@@ -1,5 +1,6 @@
 package io.clusterapi.aws.lifecycle;
 
+import io.clusterapi.model.check.Diagnosis;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.aws.planning.Balancer;
 import io.clusterapi.aws.planning.ClusterParts;
@@ -34,10 +35,10 @@ final class Unsupported {
 
   private Unsupported() {}
 
-  static Optional<String> in(AWSMachine machine) {
+  static Optional<Diagnosis> in(AWSMachine machine) {
     return AWSMachineLimits.find(Mapper.valueToTree(machine.getSpec())).stream()
         .findFirst()
-        .map(UnsupportedValue::message);
+        .map(UnsupportedValue::diagnosis);
   }
 
   static Optional<Refusal> in(AWSCluster cluster, Parts parts) {
@@ -61,7 +62,7 @@ final class Unsupported {
   private static Optional<Refusal> first(List<UnsupportedValue> found) {
     return found.stream()
         .findFirst()
-        .flatMap(value -> refuse(condition(value.field()), value.message()));
+        .flatMap(value -> refuse(condition(value.field()), value.diagnosis()));
   }
 
   /** The condition that shows the refusal of a field. */
@@ -88,10 +89,7 @@ final class Unsupported {
             made ->
                 refuse(
                     AwsConditions.LOAD_BALANCER,
-                    ("spec.controlPlaneLoadBalancer.loadBalancerType: the type of the"
-                            + " existing load balancer cannot change to %s: restore the previous"
-                            + " value")
-                        .formatted(type)));
+                    Diagnosis.at("spec.controlPlaneLoadBalancer.loadBalancerType", "the type of the existing load balancer cannot change to %s".formatted(type)).fix("restore the previous value")));
   }
 
   /**
@@ -109,9 +107,7 @@ final class Unsupported {
             || name.equalsIgnoreCase(Balancer.PRIMARY.nameIn(object, cluster))
         ? refuse(
             AwsConditions.LOAD_BALANCER,
-            ("%s.name: the primary load balancer already has the name %s: remove the"
-                    + " secondary one, and add it with another name")
-                .formatted(Balancer.SECONDARY.field(), name))
+            Diagnosis.at("%s.name".formatted(Balancer.SECONDARY.field()), "the primary load balancer already has the name %s".formatted(name)).fix("remove the secondary one, and add it with another name"))
         : Optional.empty();
   }
 
@@ -125,9 +121,7 @@ final class Unsupported {
             which ->
                 refuse(
                     AwsConditions.LOAD_BALANCER,
-                    ("%s.additionalListeners[%d].port: the Kubernetes API already uses this"
-                            + " port: choose another")
-                        .formatted(which.field(), port)));
+                    Diagnosis.at("%s.additionalListeners[%d].port".formatted(which.field(), port), "the Kubernetes API already uses this port").fix("choose another")));
   }
 
   /** Only AWS knows how many zones the region has. */
@@ -137,9 +131,7 @@ final class Unsupported {
             && new SubnetLayout(cluster, "", parts).subnets().isEmpty()
         ? refuse(
             AwsConditions.SUBNETS,
-            ("spec.network.vpc.cidrBlock: %s is too small for the default subnets in this"
-                    + " number of zones: declare spec.network.subnets")
-                .formatted(ClusterParts.vpcCidr(cluster)))
+            Diagnosis.at("spec.network.vpc.cidrBlock", "%s is too small for the default subnets in this number of zones".formatted(ClusterParts.vpcCidr(cluster))).fix("declare spec.network.subnets"))
         : Optional.empty();
   }
 
@@ -155,8 +147,7 @@ final class Unsupported {
     if (parts.parts().isEmpty() && (network.subnets == null || network.subnets.isEmpty())) {
       return refuse(
           AwsConditions.SUBNETS,
-          "spec.network.subnets: expected the subnets to use in the existing VPC %s, found none"
-              .formatted(network.vpc.id));
+          Diagnosis.at("spec.network.subnets", "expected the subnets to use in the existing VPC %s, found none".formatted(network.vpc.id)));
     }
     return Optional.empty();
   }
@@ -181,15 +172,13 @@ final class Unsupported {
       if (!same) {
         return refuse(
             AwsConditions.SECURITY_GROUPS,
-            ("spec.network.securityGroupOverrides.%s: the machines use %s, which cannot"
-                    + " change: restore the previous value")
-                .formatted(role, used.id()));
+            Diagnosis.at("spec.network.securityGroupOverrides.%s".formatted(role), "the machines use %s, which cannot change".formatted(used.id())).fix("restore the previous value"));
       }
     }
     return Optional.empty();
   }
 
-  static Optional<Refusal> refuse(String condition, String message) {
-    return Optional.of(new Refusal(condition, REASON, message));
+  static Optional<Refusal> refuse(String condition, Diagnosis diagnosis) {
+    return Optional.of(new Refusal(condition, REASON, diagnosis));
   }
 }

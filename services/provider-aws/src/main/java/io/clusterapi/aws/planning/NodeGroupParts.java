@@ -1,5 +1,6 @@
 package io.clusterapi.aws.planning;
 
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.aws.planning.NodeGroupParams.Release;
 import io.clusterapi.events.PoolInstancesDesired;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
@@ -56,11 +57,10 @@ public final class NodeGroupParts {
   }
 
   /** Why the node group cannot be created; empty if it can. */
-  public Optional<String> obstacle() {
+  public Optional<Diagnosis> obstacle() {
     if (spec.remoteAccess != null && sshKey().isEmpty()) {
       return Optional.of(
-          "spec.remoteAccess.sshKeyName: expected the name of an SSH key here or in the"
-              + " control plane, found none");
+          Diagnosis.at("spec.remoteAccess.sshKeyName", "expected the name of an SSH key here or in the control plane, found none"));
     }
     return hasSubnets() ? Optional.empty() : common.unknownZone();
   }

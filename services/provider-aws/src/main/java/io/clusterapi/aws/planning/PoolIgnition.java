@@ -1,5 +1,6 @@
 package io.clusterapi.aws.planning;
 
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.events.PoolLaunch;
 import io.clusterapi.model.infrastructure.aws.AWSClusterSpec.S3Bucket;
 import io.clusterapi.model.infrastructure.aws.AWSMachinePool;
@@ -33,28 +34,23 @@ record PoolIgnition(AWSMachinePool pool, S3Bucket bucket, Parts clusterParts, Po
   }
 
   /** Why the config cannot be stored; empty if it can, or need not be. */
-  Optional<String> obstacle() {
+  Optional<Diagnosis> obstacle() {
     if (!usesBucket()) {
       return Optional.empty();
     }
-    String field = "spec.ignition.storageType: ClusterObjectStore ";
+    
     if (bucket == null) {
       return Optional.of(
-          field
-              + "needs a bucket: set spec.s3Bucket of the AWSCluster, or use UnencryptedUserData");
+          Diagnosis.at("spec.ignition.storageType", "ClusterObjectStore needs a bucket").fix("set spec.s3Bucket of the AWSCluster, or use UnencryptedUserData"));
     }
     if (BucketParts.urlSeconds(bucket) != null) {
       return Optional.of(
-          field
-              + "cannot use presigned URLs, which would expire in the launch template:"
-              + " replace presignedURLDuration of the AWSCluster with instance profiles,"
-              + " or use UnencryptedUserData");
+          Diagnosis.at("spec.ignition.storageType", "ClusterObjectStore cannot use presigned URLs, which would expire in the launch" + " template").fix("replace presignedURLDuration of the AWSCluster with instance profiles, or use" + " UnencryptedUserData"));
     }
     return BucketParts.nodeFolder(bucket, clusterParts).isPresent()
         ? Optional.empty()
         : Optional.of(
-            field
-                + "is waiting for the bucket: see the condition S3BucketCreated of the AWSCluster");
+            Diagnosis.at("spec.ignition.storageType", "ClusterObjectStore is waiting for the bucket").fix("see the condition S3BucketCreated of the AWSCluster"));
   }
 
   /** The object of the current revision; empty if the bucket is not used. Needs no obstacle. */

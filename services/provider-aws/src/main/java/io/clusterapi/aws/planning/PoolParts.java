@@ -1,5 +1,6 @@
 package io.clusterapi.aws.planning;
 
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.events.PoolInstancesDesired;
 import io.clusterapi.events.PoolLaunch;
 import io.clusterapi.model.Mapper;
@@ -93,7 +94,7 @@ public final class PoolParts {
   }
 
   /** Why the pool cannot be as it is declared; empty if it can. */
-  public Optional<String> obstacle() {
+  public Optional<Diagnosis> obstacle() {
     return unknownZone().or(ignition::obstacle);
   }
 
@@ -260,28 +261,24 @@ public final class PoolParts {
   }
 
   /** Why the pool has no subnet, or none in one of its zones; empty if it has them. */
-  public Optional<String> unknownZone() {
+  public Optional<Diagnosis> unknownZone() {
     if (!ids(spec.subnets).isEmpty() || subnetSearch().isPresent()) {
       return Optional.empty();
     }
     String type =
         spec.availabilityZoneSubnetType == null ? "private" : spec.availabilityZoneSubnetType;
-    String field =
-        declaresZones() ? "spec.availabilityZones" : "spec.failureDomains of the MachinePool";
+    String missing = "the cluster has no subnet of type %s in %s";
     return zones().stream()
         .filter(zone -> subnetsIn(zone).isEmpty())
         .findFirst()
         .map(
             zone ->
-                ("%s: the cluster has no subnet of type %s in %s: use a failure domain of"
-                        + " the AWSCluster")
-                    .formatted(field, type, zone))
+                (declaresZones() ? Diagnosis.at("spec.availabilityZones", missing.formatted(type, zone)) : Diagnosis.of(missing.formatted(type, zone)).within("spec.failureDomains of the MachinePool")).fix("use a failure domain of the AWSCluster"))
         .or(
             () ->
                 subnets().isEmpty()
                     ? Optional.of(
-                        "spec.availabilityZoneSubnetType: the cluster has no subnet of type %s: choose another type"
-                            .formatted(type))
+                        Diagnosis.at("spec.availabilityZoneSubnetType", "the cluster has no subnet of type %s".formatted(type)).fix("choose another type"))
                     : Optional.empty());
   }
 

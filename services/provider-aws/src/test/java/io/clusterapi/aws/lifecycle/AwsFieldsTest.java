@@ -1,5 +1,6 @@
 package io.clusterapi.aws.lifecycle;
 
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.aws.planning.EksNetwork;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSMachine;
@@ -60,7 +61,7 @@ class AwsFieldsTest extends FieldsContract {
       return Optional.empty();
     }
     return object instanceof AWSMachine machine
-        ? Unsupported.in(machine)
+        ? Unsupported.in(machine).map(Diagnosis::message)
         : Unsupported.in((AWSCluster) object, Parts.NONE).map(Refusal::message);
   }
 

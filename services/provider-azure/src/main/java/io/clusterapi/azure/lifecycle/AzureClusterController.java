@@ -202,7 +202,12 @@ public final class AzureClusterController extends InfraClusterController<AzureCl
 
   @Override
   protected void reportRemoval(AzureCluster object, String waitingFor, ClusterSnapshot snapshot) {
-    new ClusterReporting(object, Parts.NONE, snapshot.now()).removing(waitingFor);
+    new ClusterReporting(object, Parts.NONE, snapshot.now()).removing(waitingFor, !waitingFor.isEmpty());
+  }
+
+  @Override
+  protected void reportAwaitedMachines(AzureCluster object, String message, ClusterSnapshot snapshot) {
+    new ClusterReporting(object, Parts.NONE, snapshot.now()).removing(message, false);
   }
 
   // A new machine's bootstrap data waits for the azure.json of its template.

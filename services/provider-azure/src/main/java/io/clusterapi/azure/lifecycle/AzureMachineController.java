@@ -1,5 +1,6 @@
 package io.clusterapi.azure.lifecycle;
 
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.azure.planning.ArmType;
 import io.clusterapi.azure.planning.AzureNames;
 import io.clusterapi.azure.planning.MachineParts;
@@ -53,25 +54,24 @@ public final class AzureMachineController
   }
 
   @Override
-  protected Optional<String> refusal(AzureMachine object) {
+  protected Optional<Diagnosis> refusal(AzureMachine object) {
     return Unsupported.in(object.getSpec());
   }
 
   @Override
-  protected Optional<String> refusal(
+  protected Optional<Diagnosis> refusal(
       AzureMachine object, AzureCluster cluster, ClusterSnapshot snapshot) {
     // Earlier releases stored such machines, and made no host for them.
     int level = AzureFeatures.WINDOWS.level();
     if (WindowsHosts.isWindows(object.getSpec()) && snapshot.featureLevel() < level) {
       return Optional.of(
-          "spec.osDisk.osType: Windows needs feature level %d: finish the upgrade of the management plane"
-              .formatted(level));
+          Diagnosis.at("spec.osDisk.osType", "Windows needs feature level %d".formatted(level)).fix("finish the upgrade of the management plane"));
     }
-    return Identities.refusal(cluster, snapshot).map(Refusal::message);
+    return Identities.refusal(cluster, snapshot).map(Refusal::diagnosis);
   }
 
   @Override
-  protected Optional<String> conflict(AzureMachine object, HostContext<AzureCluster> context) {
+  protected Optional<Diagnosis> conflict(AzureMachine object, HostContext<AzureCluster> context) {
     return Unsupported.onWindows(object, context.request().controlPlane());
   }
 

@@ -1,5 +1,7 @@
 package io.clusterapi.azure.lifecycle;
 
+import io.clusterapi.model.check.Diagnosis;
+import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.azure.planning.PoolParts;
 import io.clusterapi.azure.planning.ScaleSet;
 import io.clusterapi.azure.planning.ScaleSet.Member;
@@ -63,13 +65,13 @@ public final class AzurePoolController extends InfraPoolController<AzureMachineP
 
   /** An existing scale set stays where it is, so that it still scales. */
   @Override
-  protected Optional<String> refusal(
+  protected Optional<Diagnosis> refusal(
       AzureMachinePool pool,
       PoolContext<AzureCluster> context,
       Parts parts,
       ClusterSnapshot snapshot) {
     return Identities.refusal(context.cluster(), snapshot)
-        .map(Refusal::message)
+        .map(Refusal::diagnosis)
         .or(
             () ->
                 parts.empty()
@@ -84,7 +86,7 @@ public final class AzurePoolController extends InfraPoolController<AzureMachineP
   }
 
   @Override
-  protected Optional<String> problem(
+  protected Optional<Diagnosis> problem(
       AzureMachinePool pool, PoolContext<AzureCluster> context, Parts parts) {
     return new PoolParts(pool, context)
         .misplacement(parts)
@@ -97,7 +99,7 @@ public final class AzurePoolController extends InfraPoolController<AzureMachineP
                     .map(
                         member ->
                             "Azure could not start instance %s; delete its Machine to try again: %s"
-                                .formatted(member.number(), member.failure())));
+                                .formatted(member.number(), member.failure())).map(Diagnosis::of));
   }
 
   @Override
@@ -191,7 +193,8 @@ public final class AzurePoolController extends InfraPoolController<AzureMachineP
                 found.reason(),
                 found.message()),
         () -> conditions.isTrue(RUNNING));
-    status.conditions = conditions.summarize(List.of(RUNNING)).list();
+    obstacle.filter(found -> !found.field().isEmpty()).ifPresent(found -> conditions.addCause(RUNNING, ConditionCause.Code.FieldRejected, found.field()));
+status.conditions = conditions.summarize(List.of(RUNNING)).list();
   }
 
   private static InstanceStatus status(Member member, Parts parts) {

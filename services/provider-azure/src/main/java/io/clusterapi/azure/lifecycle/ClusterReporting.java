@@ -243,15 +243,13 @@ final class ClusterReporting {
             .list();
   }
 
-  void removing(String waitingFor) {
-    boolean machines = waitingFor.startsWith("Waiting");
-    boolean quiet = machines || waitingFor.isEmpty();
+  void removing(String waitingFor, boolean refused) {
     status.conditions =
         new V1Beta1Conditions(status.conditions, now)
             .isFalse(
                 V1Beta1Conditions.READY,
-                quiet ? Severity.Info : Severity.Warning,
-                quiet ? AzureConditions.DELETING : AzureConditions.DELETION_FAILED,
+                refused ? Severity.Warning : Severity.Info,
+                refused ? AzureConditions.DELETION_FAILED : AzureConditions.DELETING,
                 waitingFor)
             .list();
   }

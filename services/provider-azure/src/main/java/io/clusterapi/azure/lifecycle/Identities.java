@@ -1,5 +1,6 @@
 package io.clusterapi.azure.lifecycle;
 
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.LabelSelectors;
 import io.clusterapi.model.infrastructure.azure.AzureCluster;
@@ -43,24 +44,23 @@ public final class Identities {
     ObjectReference reference = reference(cluster);
     if (reference == null || reference.name == null) {
       return refuse(
-          Unsupported.REASON, "spec.identityRef: expected an AzureClusterIdentity, found none");
+          Unsupported.REASON, Diagnosis.at("spec.identityRef", "expected an AzureClusterIdentity, found none"));
     }
     if (isForeign(cluster)) {
-      return denial(cluster, snapshot).flatMap(message -> refuse(NOT_ALLOWED, message));
+      return denial(cluster, snapshot).flatMap(message -> refuse(NOT_ALLOWED, Diagnosis.of(message).about("spec.identityRef")));
     }
     Optional<AzureClusterIdentity> identity = find(cluster, snapshot);
     if (identity.isEmpty()) {
       return refuse(
           "CredentialsNotFound",
-          "AzureClusterIdentity %s does not exist: apply it".formatted(reference.name));
+          Diagnosis.of("AzureClusterIdentity %s does not exist".formatted(reference.name)).fix("apply it").about("spec.identityRef"));
     }
     AllowedNamespaces allowed = identity.get().getSpec().allowedNamespaces;
     return allowed != null && NamespacePermission.permits(allowed.list, allowed.selector, snapshot)
         ? Optional.empty()
         : refuse(
             NOT_ALLOWED,
-            "AzureClusterIdentity %s does not allow the namespace %s: add it to spec.allowedNamespaces.list"
-                .formatted(reference.name, snapshot.namespace()));
+            Diagnosis.of("AzureClusterIdentity %s does not allow the namespace %s".formatted(reference.name, snapshot.namespace())).fix("add it to spec.allowedNamespaces.list").about("spec.identityRef"));
   }
 
   /**
@@ -154,7 +154,7 @@ public final class Identities {
         : ((AzureCluster) cluster).getSpec().identityRef;
   }
 
-  private static Optional<Refusal> refuse(String reason, String message) {
-    return Optional.of(new Refusal(AzureConditions.NETWORK, reason, message));
+  private static Optional<Refusal> refuse(String reason, Diagnosis diagnosis) {
+    return Optional.of(new Refusal(AzureConditions.NETWORK, reason, diagnosis));
   }
 }

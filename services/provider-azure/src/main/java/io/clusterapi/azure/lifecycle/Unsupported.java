@@ -1,5 +1,6 @@
 package io.clusterapi.azure.lifecycle;
 
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.azure.planning.WindowsHosts;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.infrastructure.azure.AzureClusterSpec;
@@ -22,38 +23,37 @@ final class Unsupported {
   static Optional<Refusal> in(AzureClusterSpec spec) {
     return missing(spec)
         .or(() -> first(AzureRefusals.ofCluster(Mapper.valueToTree(spec), "spec")))
-        .map(message -> new Refusal(AzureConditions.NETWORK, REASON, message));
+        .map(found -> new Refusal(AzureConditions.NETWORK, REASON, found));
   }
 
-  static Optional<String> in(AzureMachineSpec spec) {
+  static Optional<Diagnosis> in(AzureMachineSpec spec) {
     return first(AzureRefusals.ofMachine(Mapper.valueToTree(spec), "spec"));
   }
 
   /** An AzureMachine also gets annotations from its Machine, which the API has not checked. */
-  static Optional<String> onWindows(AzureMachine machine, boolean controlPlane) {
+  static Optional<Diagnosis> onWindows(AzureMachine machine, boolean controlPlane) {
     if (!WindowsHosts.isWindows(machine.getSpec())) {
       return Optional.empty();
     }
     return controlPlane
         ? Optional.of(
-            "spec.osDisk.osType: Windows is not supported for a control plane: use Linux in a new template")
+            Diagnosis.at("spec.osDisk.osType", "Windows is not supported for a control plane").fixInTemplate("use Linux"))
         : first(WindowsRules.refusals(Mapper.toTree(machine), "", "spec"));
   }
 
-  private static Optional<String> missing(AzureClusterSpec spec) {
+  private static Optional<Diagnosis> missing(AzureClusterSpec spec) {
     if (spec == null || empty(spec.subscriptionID)) {
       return Optional.of(
-          "spec.subscriptionID: expected the ID of an Azure subscription, found none");
+          Diagnosis.at("spec.subscriptionID", "expected the ID of an Azure subscription, found none"));
     }
     if (empty(spec.location)) {
       return Optional.of(
-          "spec.location: expected an Azure region, for example westeurope, found none");
+          Diagnosis.at("spec.location", "expected an Azure region, for example westeurope, found none"));
     }
     NetworkSpec network = spec.networkSpec;
     if (network == null || network.apiServerLB == null || network.subnets == null) {
       return Optional.of(
-          "spec.networkSpec: expected subnets and an API server load balancer, found none: apply"
-              + " the object again to fill in the defaults");
+          Diagnosis.at("spec.networkSpec", "expected subnets and an API server load balancer, found none").fix("apply the object again to fill in the defaults"));
     }
     return network.subnets.stream()
         .filter(
@@ -64,12 +64,11 @@ final class Unsupported {
         .findFirst()
         .map(
             subnet ->
-                "spec.networkSpec.subnets: expected an IPv4 range in cidrBlocks of %s, found none"
-                    .formatted(subnet.name));
+                Diagnosis.at("spec.networkSpec.subnets", "expected an IPv4 range in cidrBlocks of %s, found none".formatted(subnet.name)));
   }
 
-  private static Optional<String> first(List<FieldError> refusals) {
-    return refusals.stream().findFirst().map(FieldError::toString);
+  private static Optional<Diagnosis> first(List<FieldError> refusals) {
+    return refusals.stream().findFirst().map(Diagnosis::of);
   }
 
   private static boolean empty(String value) {

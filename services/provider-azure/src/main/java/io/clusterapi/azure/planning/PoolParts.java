@@ -1,5 +1,6 @@
 package io.clusterapi.azure.planning;
 
+import io.clusterapi.model.check.Diagnosis;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -129,18 +130,16 @@ public final class PoolParts {
   }
 
   /** Why the scale set cannot be where the user wants it; empty if it can. */
-  public Optional<String> misplacement(Parts known) {
+  public Optional<Diagnosis> misplacement(Parts known) {
     if (!spec.location.replace(" ", "").equalsIgnoreCase(place.location())) {
       return Optional.of(
-          "spec.location: expected %s, the region of the AzureCluster, found %s"
-              .formatted(place.location(), spec.location));
+          Diagnosis.at("spec.location", "expected %s, the region of the AzureCluster, found %s".formatted(place.location(), spec.location)));
     }
     for (NetworkInterface wanted : interfaces()) {
       String subnet = subnet(wanted);
       if (place.subnets().stream().noneMatch(declared -> subnet.equals(declared.name))) {
         return Optional.of(
-            "spec.template.networkInterfaces: the AzureCluster has no subnet \"%s\": add it there"
-                .formatted(subnet));
+            Diagnosis.at("spec.template.networkInterfaces", "the AzureCluster has no subnet \"%s\"".formatted(subnet)).fix("add it there"));
       }
     }
     return ScaleSet.State.of(known)
@@ -148,9 +147,7 @@ public final class PoolParts {
         .filter(zones -> !zones.equals(zones()))
         .map(
             zones ->
-                ("spec.failureDomains of the MachinePool: the scale set's zones %s cannot be"
-                        + " changed, found %s: set them back, or create another pool")
-                    .formatted(zones, zones()));
+                Diagnosis.of(("spec.failureDomains of the MachinePool: the scale set's zones %s cannot be" + " changed, found %s").formatted(zones, zones())).fix("set them back, or create another pool"));
   }
 
   private List<String> zones() {

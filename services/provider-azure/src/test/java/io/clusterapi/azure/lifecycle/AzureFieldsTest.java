@@ -1,5 +1,6 @@
 package io.clusterapi.azure.lifecycle;
 
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.azure.AzureService;
 import io.clusterapi.model.infrastructure.azure.AzureCluster;
 import io.clusterapi.model.infrastructure.azure.AzureMachine;
@@ -67,7 +68,7 @@ class AzureFieldsTest extends FieldsContract {
       return Optional.empty();
     }
     return object instanceof AzureMachine machine
-        ? Unsupported.in(machine.getSpec())
+        ? Unsupported.in(machine.getSpec()).map(Diagnosis::message)
         : Unsupported.in(((AzureCluster) object).getSpec()).map(Refusal::message);
   }
 

@@ -89,7 +89,7 @@ public final class DevClusterController extends InfraClusterController<DevCluste
   @Override
   protected Optional<Refusal> refusal(DevCluster object, Parts parts, ClusterSnapshot snapshot) {
     return Unsupported.in(object.getSpec())
-        .map(message -> new Refusal(DevConditions.LOAD_BALANCER, "NotSupported", message));
+        .map(found -> new Refusal(DevConditions.LOAD_BALANCER, "NotSupported", found));
   }
 
   @Override

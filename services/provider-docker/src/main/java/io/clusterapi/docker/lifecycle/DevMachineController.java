@@ -1,5 +1,6 @@
 package io.clusterapi.docker.lifecycle;
 
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.docker.planning.DockerNames;
 import io.clusterapi.docker.planning.MachineParts;
 import io.clusterapi.docker.planning.Params;
@@ -55,7 +56,7 @@ public final class DevMachineController
   }
 
   @Override
-  protected Optional<String> refusal(DevMachine object) {
+  protected Optional<Diagnosis> refusal(DevMachine object) {
     return Unsupported.in(object.getSpec());
   }
 
@@ -68,15 +69,12 @@ public final class DevMachineController
   }
 
   @Override
-  protected Optional<String> refusal(
+  protected Optional<Diagnosis> refusal(
       DevMachine object, DevCluster cluster, ClusterSnapshot snapshot) {
     return findForbidden(MachineParts.mounts(object), allowedMounts)
         .map(
             path ->
-                ("spec.backend.docker.extraMounts: the host path %s is not allowed: remove it in a"
-                        + " new template, or ask the operator to add it to"
-                        + " capi.docker.allowed-mounts")
-                    .formatted(path));
+                Diagnosis.at("spec.backend.docker.extraMounts", "the host path %s is not allowed".formatted(path)).fixInTemplate("remove it", ", or ask the operator to add it to capi.docker.allowed-mounts"));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.clusterapi.docker.lifecycle;
 
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.docker.planning.DockerNames;
 import io.clusterapi.docker.planning.PoolMember;
 import io.clusterapi.docker.planning.PoolParts;
@@ -60,24 +61,22 @@ public final class DevPoolController extends InfraPoolController<DevMachinePool,
 
   /** A pool that has instances goes on ending the released ones. */
   @Override
-  protected Optional<String> refusal(
+  protected Optional<Diagnosis> refusal(
       DevMachinePool pool, PoolContext<DevCluster> context, Parts parts, ClusterSnapshot snapshot) {
     return parts.empty() ? refuseMounts(pool) : Optional.empty();
   }
 
   @Override
-  protected Optional<String> problem(
+  protected Optional<Diagnosis> problem(
       DevMachinePool pool, PoolContext<DevCluster> context, Parts parts) {
     return refuseMounts(pool);
   }
 
-  private Optional<String> refuseMounts(DevMachinePool pool) {
+  private Optional<Diagnosis> refuseMounts(DevMachinePool pool) {
     return DevMachineController.findForbidden(PoolParts.mounts(pool), allowedMounts)
         .map(
             path ->
-                ("spec.backend.docker.extraMounts: the host path %s is not allowed: remove it, or"
-                        + " ask the operator to add it to capi.docker.allowed-mounts")
-                    .formatted(path));
+                Diagnosis.at("spec.backend.docker.extraMounts", "the host path %s is not allowed".formatted(path)).fix("remove it, or ask the operator to add it to capi.docker.allowed-mounts"));
   }
 
   @Override

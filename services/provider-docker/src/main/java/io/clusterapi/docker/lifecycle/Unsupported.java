@@ -1,5 +1,6 @@
 package io.clusterapi.docker.lifecycle;
 
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.infrastructure.docker.DevClusterSpec;
 import io.clusterapi.model.infrastructure.docker.DevMachineSpec;
@@ -12,20 +13,20 @@ import java.util.Optional;
 final class Unsupported {
   private Unsupported() {}
 
-  static Optional<String> in(DevClusterSpec spec) {
+  static Optional<Diagnosis> in(DevClusterSpec spec) {
     return first(DevRefusals.ofCluster(Mapper.valueToTree(spec), "spec"));
   }
 
-  static Optional<String> in(DevMachineSpec spec) {
+  static Optional<Diagnosis> in(DevMachineSpec spec) {
     return first(DevRefusals.ofMachine(Mapper.valueToTree(spec), "spec"))
         .or(
             () ->
                 Optional.ofNullable(spec.backend.docker.preLoadImages)
                     .filter(images -> !images.isEmpty())
-                    .map(images -> "spec" + DevRefusals.PRELOADING));
+                    .map(images -> Diagnosis.of("spec" + DevRefusals.PRELOADING)));
   }
 
-  private static Optional<String> first(List<FieldError> refusals) {
-    return refusals.stream().findFirst().map(FieldError::toString);
+  private static Optional<Diagnosis> first(List<FieldError> refusals) {
+    return refusals.stream().findFirst().map(Diagnosis::of);
   }
 }

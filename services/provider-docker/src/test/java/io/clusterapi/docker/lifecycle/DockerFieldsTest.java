@@ -1,5 +1,6 @@
 package io.clusterapi.docker.lifecycle;
 
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.infrastructure.docker.DevCluster;
 import io.clusterapi.model.infrastructure.docker.DevMachine;
 import io.clusterapi.model.infrastructure.docker.DevMachinePool;
@@ -33,7 +34,7 @@ class DockerFieldsTest extends FieldsContract {
       return Optional.empty();
     }
     return object instanceof DevMachine machine
-        ? Unsupported.in(machine.getSpec())
+        ? Unsupported.in(machine.getSpec()).map(Diagnosis::message)
         : Unsupported.in(((DevCluster) object).getSpec());
   }
 }

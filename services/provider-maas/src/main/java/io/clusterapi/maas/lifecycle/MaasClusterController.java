@@ -189,8 +189,16 @@ public final class MaasClusterController extends InfraClusterController<MaasClus
 
   @Override
   protected void reportRemoval(MaasCluster object, String waitingFor, ClusterSnapshot snapshot) {
+    reportDeletion(object, waitingFor, waitingFor.isEmpty(), snapshot);
+  }
+
+  @Override
+  protected void reportAwaitedMachines(MaasCluster object, String message, ClusterSnapshot snapshot) {
+    reportDeletion(object, message, true, snapshot);
+  }
+
+  private void reportDeletion(MaasCluster object, String waitingFor, boolean plain, ClusterSnapshot snapshot) {
     MaasClusterStatus status = status(object);
-    boolean plain = waitingFor.isEmpty() || waitingFor.startsWith("Waiting");
     status.conditions =
         new MaasConditions(status.conditions, object, snapshot.now())
             .isFalse(

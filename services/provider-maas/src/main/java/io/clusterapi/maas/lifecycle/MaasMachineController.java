@@ -1,5 +1,6 @@
 package io.clusterapi.maas.lifecycle;
 
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.maas.planning.ClusterParts;
 import io.clusterapi.maas.planning.MaasNames;
@@ -50,7 +51,7 @@ public final class MaasMachineController
   }
 
   @Override
-  protected Optional<String> refusal(MaasMachine object) {
+  protected Optional<Diagnosis> refusal(MaasMachine object) {
     return Unsupported.in(object.getSpec());
   }
 

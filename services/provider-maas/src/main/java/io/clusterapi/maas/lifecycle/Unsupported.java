@@ -1,5 +1,6 @@
 package io.clusterapi.maas.lifecycle;
 
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.infrastructure.maas.MaasCluster;
 import io.clusterapi.model.infrastructure.maas.MaasMachineSpec;
@@ -15,14 +16,14 @@ final class Unsupported {
 
   static Optional<Refusal> in(MaasCluster cluster) {
     return first(MaasRefusals.ofCluster(Mapper.valueToTree(cluster.getSpec()), "spec"))
-        .map(message -> new Refusal(MaasConditions.LOAD_BALANCER, "NotSupported", message));
+        .map(found -> new Refusal(MaasConditions.LOAD_BALANCER, "NotSupported", found));
   }
 
-  static Optional<String> in(MaasMachineSpec spec) {
+  static Optional<Diagnosis> in(MaasMachineSpec spec) {
     return first(MaasRefusals.ofMachine(Mapper.valueToTree(spec), "spec"));
   }
 
-  private static Optional<String> first(List<FieldError> refusals) {
-    return refusals.stream().findFirst().map(FieldError::toString);
+  private static Optional<Diagnosis> first(List<FieldError> refusals) {
+    return refusals.stream().findFirst().map(Diagnosis::of);
   }
 }

@@ -143,7 +143,7 @@ public final class MaasCheck implements CheckRules {
     }
     return found
         .mixUp()
-        .map(mixUp -> Complaints.failed(question, site, mixUp.message()))
+        .map(mixUp -> Complaints.failed(question, site, mixUp))
         .orElseGet(() -> question.passed("Found the image %s in MAAS".formatted(image)));
   }
 

@@ -1,5 +1,6 @@
 package io.clusterapi.maas.lifecycle;
 
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.infrastructure.maas.MaasCluster;
 import io.clusterapi.model.infrastructure.maas.MaasMachine;
 import io.clusterapi.provider.contract.FieldsContract;
@@ -32,7 +33,7 @@ class MaasFieldsTest extends FieldsContract {
   @Override
   protected Optional<String> refusal(HasMetadata object) {
     return object instanceof MaasMachine machine
-        ? Unsupported.in(machine.getSpec())
+        ? Unsupported.in(machine.getSpec()).map(Diagnosis::message)
         : Unsupported.in((MaasCluster) object).map(Refusal::message);
   }
 }

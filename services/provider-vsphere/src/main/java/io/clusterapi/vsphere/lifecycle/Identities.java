@@ -1,5 +1,6 @@
 package io.clusterapi.vsphere.lifecycle;
 
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.infrastructure.vsphere.VSphereCluster;
 import io.clusterapi.model.infrastructure.vsphere.VSphereClusterIdentity;
@@ -58,22 +59,18 @@ final class Identities {
         snapshot.clusterScoped(VSphereClusterIdentity.class, reference.name);
     if (identity.isEmpty()) {
       return refuse(
-          "spec.identityRef: VSphereClusterIdentity %s does not exist: create it"
-              .formatted(reference.name));
+          Diagnosis.at("spec.identityRef", "VSphereClusterIdentity %s does not exist".formatted(reference.name)).fix("create it"));
     }
     var allowed = identity.get().getSpec().allowedNamespaces;
     if (allowed == null || !NamespacePermission.permits(null, allowed.selector, snapshot)) {
       return refuse(
-          ("VSphereClusterIdentity %s does not allow the namespace %s: ask its owner to change"
-                      + " spec.allowedNamespaces")
-                  .formatted(reference.name, snapshot.namespace())
-              + ".selector to match that namespace");
+          Diagnosis.of("VSphereClusterIdentity %s does not allow the namespace %s".formatted(reference.name, snapshot.namespace())).fix("ask its owner to change spec.allowedNamespaces.selector to match that namespace").about("spec.identityRef"));
     }
     return Optional.empty();
   }
 
-  private static Optional<Refusal> refuse(String message) {
+  private static Optional<Refusal> refuse(Diagnosis diagnosis) {
     return Optional.of(
-        new Refusal(VSphereConditions.VCENTER, VSphereConditions.UNREACHABLE, message));
+        new Refusal(VSphereConditions.VCENTER, VSphereConditions.UNREACHABLE, diagnosis));
   }
 }

@@ -1,5 +1,6 @@
 package io.clusterapi.vsphere.lifecycle;
 
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.infrastructure.vsphere.VSphereCluster;
 import io.clusterapi.model.infrastructure.vsphere.VSphereClusterSpec;
@@ -30,18 +31,18 @@ final class Unsupported {
     return Optional.empty();
   }
 
-  private static Optional<Refusal> refuse(String condition, String message) {
-    return Optional.of(new Refusal(condition, "NotSupported", message));
+  private static Optional<Refusal> refuse(String condition, Diagnosis diagnosis) {
+    return Optional.of(new Refusal(condition, "NotSupported", diagnosis));
   }
 
-  static Optional<String> in(VSphereMachineSpec spec) {
+  static Optional<Diagnosis> in(VSphereMachineSpec spec) {
     return VSphereRefusals.ofMachine(Mapper.valueToTree(spec), "spec").stream()
         .findFirst()
-        .map(FieldError::toString);
+        .map(Diagnosis::of);
   }
 
   /** Refuses a device that could never get an address, since the provider would wait for one. */
-  static Optional<String> noAddress(VSphereMachineSpec spec) {
+  static Optional<Diagnosis> noAddress(VSphereMachineSpec spec) {
     for (int i = 0; i < spec.network.devices.size(); i++) {
       var device = spec.network.devices.get(i);
       boolean dhcp = Boolean.TRUE.equals(device.dhcp4) || Boolean.TRUE.equals(device.dhcp6);
@@ -51,10 +52,7 @@ final class Unsupported {
           && !PoolAddresses.areUsedBy(device)
           && !Boolean.TRUE.equals(device.skipIPAllocation)) {
         return Optional.of(
-            ("spec.network.devices[%d] has no source of IP addresses: set dhcp4, dhcp6,"
-                        + " addressesFromPools or")
-                    .formatted(i)
-                + " skipIPAllocation in a new template, or ipAddrs on this VSphereMachine");
+            Diagnosis.of("spec.network.devices[%d] has no source of IP addresses".formatted(i)).fixInTemplate("set dhcp4, dhcp6, addressesFromPools or skipIPAllocation", ", or ipAddrs on this VSphereMachine"));
       }
     }
     return Optional.empty();

@@ -1,5 +1,6 @@
 package io.clusterapi.vsphere.lifecycle;
 
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Index;
 import io.clusterapi.loop.plan.ResourcePlan;
@@ -80,20 +81,20 @@ public final class VSphereMachineController
   }
 
   @Override
-  protected Optional<String> refusal(VSphereMachine object) {
+  protected Optional<Diagnosis> refusal(VSphereMachine object) {
     return Unsupported.in(object.getSpec());
   }
 
   @Override
-  protected Optional<String> refusal(
+  protected Optional<Diagnosis> refusal(
       VSphereMachine object, VSphereCluster cluster, ClusterSnapshot snapshot) {
     return Identities.refusal(cluster, snapshot)
-        .map(Refusal::message)
+        .map(Refusal::diagnosis)
         .or(() -> zoneRefusal(object, cluster, snapshot));
   }
 
   /** Refuses a failure domain that the cluster has not selected or whose check failed. */
-  private static Optional<String> zoneRefusal(
+  private static Optional<Diagnosis> zoneRefusal(
       VSphereMachine object, VSphereCluster cluster, ClusterSnapshot snapshot) {
     String zone = HostRequest.of(object, snapshot).map(HostRequest::failureDomain).orElse("");
     if (zone.isEmpty()) {
@@ -102,16 +103,16 @@ public final class VSphereMachineController
     List<FailureDomain> domains = cluster.getStatus().failureDomains;
     if (domains == null || domains.stream().noneMatch(domain -> zone.equals(domain.name))) {
       return Optional.of(
-          ("Failure domain %s does not belong to cluster %s: expected a VSphereDeploymentZone of"
+          Diagnosis.of(("Failure domain %s does not belong to cluster %s: expected a VSphereDeploymentZone of"
                       + " that name")
                   .formatted(zone, snapshot.cluster())
-              + " that is ready and that spec.failureDomainSelector of the VSphereCluster selects");
+              + " that is ready and that spec.failureDomainSelector of the VSphereCluster selects"));
     }
     return Optional.empty();
   }
 
   @Override
-  protected Optional<String> conflict(VSphereMachine object, HostContext<VSphereCluster> context) {
+  protected Optional<Diagnosis> conflict(VSphereMachine object, HostContext<VSphereCluster> context) {
     return new ZoneFit(object.getSpec(), context).conflict();
   }
 

@@ -1,5 +1,6 @@
 package io.clusterapi.vsphere.lifecycle;
 
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.infrastructure.vsphere.VSphereCluster;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachineSpec;
@@ -16,12 +17,12 @@ import java.util.Optional;
 /** Compares a machine with its deployment zone, before the clone and afterwards. */
 record ZoneFit(VSphereMachineSpec spec, HostContext<VSphereCluster> context) {
   /** Why the machine gets no clone. */
-  Optional<String> conflict() {
+  Optional<Diagnosis> conflict() {
     if (zone().isEmpty()) {
       return Unsupported.noAddress(spec);
     }
     return Unsupported.noAddress(DeploymentZones.placed(spec, context.clusterParts(), zone()))
-        .map(text -> "In failure domain " + zone() + ": " + text);
+        .map(found -> found.within("In failure domain " + zone()));
   }
 
   /** The zone's vCenter, if the machine's server has another name. That name may be an alias. */

@@ -1,5 +1,6 @@
 package io.clusterapi.vsphere.lifecycle;
 
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.infrastructure.vsphere.VSphereCluster;
 import io.clusterapi.model.infrastructure.vsphere.VSphereFailureDomain;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachine;
@@ -48,7 +49,7 @@ class VSphereFieldsTest extends FieldsContract {
       return Optional.empty();
     }
     return object instanceof VSphereMachine machine
-        ? Unsupported.in(machine.getSpec())
+        ? Unsupported.in(machine.getSpec()).map(Diagnosis::message)
         : Unsupported.in((VSphereCluster) object).map(Refusal::message);
   }
 

@@ -1,5 +1,6 @@
 package io.clusterapi.provider.check.planning;
 
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.check.FieldRef;
 import io.clusterapi.model.check.Finding;
 import io.clusterapi.model.check.Subjects;
@@ -10,25 +11,10 @@ import io.clusterapi.provider.secret.SecretValues;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/**
- * Turns the messages of controllers and drivers into findings. Such a message has the form {@code
- * FIELD: FOUND: REMEDY}, of which the first and the last part are optional.
- */
+/** Turns the diagnoses of controllers and drivers into findings. */
 public final class Complaints {
-
-  private static final Pattern FIELD = Pattern.compile("(spec\\.[\\w.\\[\\]]*[\\w\\]]): ");
-  private static final Pattern REMEDY =
-      Pattern.compile(
-          "[:.] ((?i:add|apply|ask|check|choose|correct|create|have|leave|load|name|omit|publish"
-              + "|remove|run|set|specify|start|use|write) .*)");
-
-  /** A check does not try again, and its user has applied no template yet. */
-  private static final Pattern OF_OPERATIONS =
-      Pattern.compile("; the provider (checks|tries|waits).*| in a new template");
 
   private static final Set<String> LOGINS = Set.of(Subjects.CREDENTIALS, Subjects.ENGINE);
 
@@ -42,34 +28,20 @@ public final class Complaints {
         + (names.size() > MOST_NAMES ? " and %d more".formatted(names.size() - MOST_NAMES) : "");
   }
 
-  /** A failed finding. A field or remedy in the message replaces that of the question. */
-  public static Finding failed(Question question, Site site, String message) {
-    String text = OF_OPERATIONS.matcher(message).replaceAll("");
+  /** A failed finding. The field and the fix of the diagnosis override those of the question. */
+  public static Finding failed(Question question, Site site, Diagnosis diagnosis) {
     FieldRef field = question.field();
-    Matcher named = FIELD.matcher(text);
-    if (named.lookingAt()) {
-      FieldRef own = site.field(named.group(1));
+    // The identity is a field of the cluster, even if a machine's check meets its problem.
+    boolean ofCluster = site.group().isPresent() && diagnosis.field().startsWith("spec.identityRef");
+    if (!diagnosis.field().isEmpty() && !ofCluster) {
+      FieldRef own = site.field(diagnosis.field());
       if (question.subject().equals(Subjects.IMAGE) && own.path().endsWith("instanceType")) {
         return question.unknown("The image depends on the instance type", "Correct the type first");
       }
       field = field.path().replaceAll("\\[\\d+]", "[]").equals(own.path()) ? field : own;
-      text = text.substring(named.end());
     }
-    Matcher remedy = REMEDY.matcher(text);
-    return remedy.find()
-        ? field.failed(
-            question.subject(),
-            capitalize(text.substring(0, remedy.start())),
-            capitalize(inUsersTerms(remedy.group(1), question, site)))
-        : field.failed(question.subject(), capitalize(text), question.remedy());
-  }
-
-  /** Names a machine's field by its path in the template. */
-  private static String inUsersTerms(String remedy, Question question, Site site) {
-    String prefix = site.field("spec.").path();
-    return LOGINS.contains(question.subject())
-        ? remedy
-        : remedy.replaceAll("\\bset spec\\.", "set " + prefix);
+    String fix = diagnosis.describeFix(path -> site.field(path).path());
+    return field.failed(question.subject(), capitalize(diagnosis.found()), fix.isEmpty() ? question.remedy() : capitalize(fix));
   }
 
   /**
@@ -82,9 +54,9 @@ public final class Complaints {
       Question question, Site site, CloudException thrown, boolean mayRefuse, String rightsRemedy) {
     CloudFailure failure = thrown.failure();
     if (mayRefuse && isMistake(question, thrown)) {
-      return failed(question, site, failure.message());
+      return failed(question, site, failure.diagnosis());
     }
-    String said = OF_OPERATIONS.matcher(failure.message()).replaceAll("");
+    String said = failure.diagnosis().describe();
     return failure.category() == Category.UNAUTHORIZED && !SecretValues.isOutage(thrown.getCause())
         ? question.unknown(
             "Not checked, because the credentials lack permission. " + capitalize(said),
@@ -97,7 +69,7 @@ public final class Complaints {
     return switch (failure.category()) {
       case INVALID, NOT_FOUND, ENDED, ALREADY_EXISTS, QUOTA, NO_CAPACITY -> true;
       // A driver waits for a thing that the user has named. The cloud's own delays have a code.
-      case NOT_YET -> failure.code().isEmpty() && failure.message().contains("spec.");
+      case NOT_YET -> failure.code().isEmpty() && failure.diagnosis().isActionable();
       case UNAUTHORIZED ->
           LOGINS.contains(question.subject()) && !SecretValues.isOutage(thrown.getCause());
       case CREDENTIALS_REFUSED -> LOGINS.contains(question.subject());

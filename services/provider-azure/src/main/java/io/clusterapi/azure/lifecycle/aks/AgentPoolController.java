@@ -1,5 +1,6 @@
 package io.clusterapi.azure.lifecycle.aks;
 
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.azure.planning.aks.AgentPool;
 import io.clusterapi.azure.planning.aks.AgentPoolPart;
 import io.clusterapi.azure.planning.aks.AgentPoolState;
@@ -117,13 +118,13 @@ public final class AgentPoolController<P extends HasMetadata, C extends HasMetad
 
   /** Judges the stored pool, since a held version contradicts no declaration. */
   @Override
-  protected Optional<String> refusal(
+  protected Optional<Diagnosis> refusal(
       P pool, PoolContext<C> context, Parts parts, ClusterSnapshot snapshot) {
     P stored = snapshot.named(type(), pool.getMetadata().getName()).orElse(pool);
     return family
         .plane()
         .refusal(context.cluster(), snapshot)
-        .map(Refusal::message)
+        .map(Refusal::diagnosis)
         .or(
             () ->
                 DeclaredPool.of(stored, adapter, snapshot)
@@ -131,7 +132,7 @@ public final class AgentPoolController<P extends HasMetadata, C extends HasMetad
                         declared ->
                             declared
                                 .part(cluster(context), context.request())
-                                .findMistake(declared.owner())));
+                                .findMistake(declared.owner())).map(Diagnosis::of));
   }
 
   @Override
@@ -151,12 +152,12 @@ public final class AgentPoolController<P extends HasMetadata, C extends HasMetad
   }
 
   @Override
-  protected Optional<String> problem(P pool, PoolContext<C> context, Parts parts) {
+  protected Optional<Diagnosis> problem(P pool, PoolContext<C> context, Parts parts) {
     return parts
         .part(AgentPool.KEY)
         .map(part -> part.attribute(AgentPoolState.PROBLEM))
         .filter(problem -> !problem.isEmpty())
-        .or(() -> part(pool, context).flatMap(part -> part.findChangedZones(parts)));
+        .or(() -> part(pool, context).flatMap(part -> part.findChangedZones(parts))).map(Diagnosis::of);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.clusterapi.azure.lifecycle.aks;
 
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.azure.lifecycle.Identities;
 import io.clusterapi.azure.planning.AksAccounts;
 import io.clusterapi.azure.planning.CloudConfig;
@@ -92,8 +93,7 @@ final class DeprecatedPlaneAdapter implements AksPlaneAdapter<AzureManagedContro
         new Refusal(
             V1Beta1Conditions.READY,
             CloudConfig.PASSWORD_NOT_LENT,
-            "spec.disableLocalAccounts puts a token of AzureClusterIdentity %s into the kubeconfig: have the namespace %s added to its spec.allowedNamespaces.list, or use an identity of this namespace"
-                .formatted(Identities.path(plane), snapshot.namespace())));
+            Diagnosis.of(("spec.disableLocalAccounts puts a token of AzureClusterIdentity %s into the" + " kubeconfig").formatted(Identities.path(plane))).fix(("have the namespace %s added to its spec.allowedNamespaces.list, or use an" + " identity of this namespace").formatted(snapshot.namespace())).about("spec.identityRef")));
   }
 
   /** Admission does not see the Cluster. Its ranges count only for the creation. */

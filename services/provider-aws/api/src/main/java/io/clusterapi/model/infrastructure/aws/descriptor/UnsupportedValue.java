@@ -1,5 +1,6 @@
 package io.clusterapi.model.infrastructure.aws.descriptor;
 
+import io.clusterapi.model.check.Diagnosis;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.admission.Problems;
 import java.util.List;
@@ -15,10 +16,9 @@ import java.util.function.Function;
  */
 public record UnsupportedValue(String field, JsonNode value, String detail) {
 
-  /** The text for a condition. */
-  public String message() {
-    return "spec." + field + ": " + detail;
-  }
+  public Diagnosis diagnosis() {
+ return Diagnosis.at("spec." + field, detail);
+}
 
   /**
    * Refuses the values that a write adds or changes. So a stored object can still be updated.

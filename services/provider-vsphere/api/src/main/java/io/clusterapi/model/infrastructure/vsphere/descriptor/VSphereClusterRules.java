@@ -42,10 +42,10 @@ final class VSphereClusterRules implements Rules {
       return;
     }
     if (!Trees.at(object, "spec.clusterModules").isEmpty()) {
-      problems.warn(VSphereRefusals.MODULES);
+      problems.warn(VSphereRefusals.MODULES.message());
     }
     if (Trees.text(object, HOST).isEmpty()) {
-      problems.warn(VSphereRefusals.NO_ENDPOINT);
+      problems.warn(VSphereRefusals.NO_ENDPOINT.message());
     }
     existing
         .filter(old -> Trees.at(old, "status.initialization.provisioned").asBoolean())

@@ -1,5 +1,6 @@
 package io.clusterapi.model.infrastructure.vsphere.descriptor;
 
+import io.clusterapi.model.check.Diagnosis;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.admission.Problems;
 import io.clusterapi.model.admission.Trees;
@@ -12,14 +13,12 @@ import java.util.List;
  */
 public final class VSphereRefusals {
   /** Upstream's controller writes this field, so the API only warns. */
-  public static final String MODULES =
-      "spec.clusterModules: cluster modules are not supported: leave them out";
+  public static final Diagnosis MODULES =
+      Diagnosis.at("spec.clusterModules", "cluster modules are not supported").fix("leave them out");
 
   /** Another controller may write this field later, so the API only warns. */
-  public static final String NO_ENDPOINT =
-      "spec.controlPlaneEndpoint.host: expected the address at which kube-vip or a load balancer"
-          + " serves the API, found none: the provider does not create one on vSphere, so you"
-          + " must set it";
+  public static final Diagnosis NO_ENDPOINT =
+      Diagnosis.at("spec.controlPlaneEndpoint.host", "expected the address at which kube-vip or a load balancer serves the API, found" + " none: the provider does not create one on vSphere, so you must set it");
 
   private static final String UNSUPPORTED = "not supported: leave it out in a new template";
 
