@@ -6,7 +6,6 @@ import static io.clusterapi.clusterctl.waiting.DescribedCluster.PLANE;
 import static io.clusterapi.clusterctl.waiting.DescribedCluster.ago;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterapi.model.waiting.Phrases;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -76,7 +75,7 @@ class AdviceTest {
   void aControlPlaneWithoutInstancesIsRestoredOnlyIfItsApiServerIsSilent() {
     cluster
         .report(PLANE, "Available", "False", "NotAvailable", 60)
-        .put("message", Phrases.NO_HOST + ", and etcd with them");
+        .putObject("cause").put("code", "ControlPlaneLost").put("subject", "etcd");
     assertThat(cluster.text()).contains("another management plane").doesNotContain(RESTORE);
 
     cluster.report(CLUSTER, "RemoteConnectionProbe", "False", "ProbeFailed", 60);

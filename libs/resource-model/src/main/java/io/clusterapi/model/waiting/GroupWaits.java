@@ -1,5 +1,6 @@
 package io.clusterapi.model.waiting;
 
+import io.clusterapi.model.conditions.ConditionCause;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Groups;
@@ -14,6 +15,7 @@ import org.semver4j.Semver;
 /** The waits of the control plane, the MachineDeployments and the MachinePools. */
 record GroupWaits(Facts facts) {
   private static final String ROLLING_OUT = "RollingOut";
+  private static final String NO_HOST = "The hosts of all control-plane Machines are gone";
   private static final String SKIP_PREFLIGHT = "machineset.cluster.x-k8s.io/skip-preflight-checks";
 
   Optional<Wait> findLoss() {
@@ -22,11 +24,11 @@ record GroupWaits(Facts facts) {
         .flatMap(
             plane ->
                 Reported.unmet(plane, "Available")
-                    .filter(available -> available.message().startsWith(Phrases.NO_HOST))
+                    .filter(available -> available.has(ConditionCause.Code.ControlPlaneLost))
                     .map(available -> ofLoss(plane, available)));
   }
 
-  /** With an etcd outside the Machines, the message says no more, and no data is lost. */
+  /** With an etcd outside the Machines, the cause has no subject, and no data is lost. */
   private Wait ofLoss(ObjectNode plane, Reported available) {
     Wait wait =
         Wait.of(Cause.ControlPlaneLost, "The control plane is lost")
@@ -35,15 +37,15 @@ record GroupWaits(Facts facts) {
     LastResorts resorts = new LastResorts(facts);
     if (!resorts.isApiServerSilent()) {
       return wait.text("The control plane seems lost, but its API server may still answer")
-          .detail(Phrases.NO_HOST)
+          .detail(NO_HOST)
           .look(
               "Do not restore etcd yet. A real loss breaks the connection within two minutes."
                   + " Otherwise another management plane may have replaced the Machines, and only"
                   + " one of the two may run. To see the condition RemoteConnectionProbe",
               Facts.kubectl("describe", facts.cluster()));
     }
-    return available.message().equals(Phrases.NO_HOST)
-        ? wait.detail(Phrases.NO_HOST)
+    return available.find(ConditionCause.Code.ControlPlaneLost).orElseThrow().subject().isEmpty()
+        ? wait.detail(NO_HOST)
             .look(
                 "Delete its Machines, so that new ones use the external etcd. To list them",
                 "kubectl get machines -n %s -l %s=%s,%s"
@@ -53,7 +55,7 @@ record GroupWaits(Facts facts) {
                         Facts.word(Facts.name(facts.cluster())),
                         Groups.CONTROL_PLANE_LABEL))
         : resorts.offerRestore(
-            wait.detail(Phrases.NO_HOST + ", and etcd with them"),
+            wait.detail(NO_HOST + ", and etcd with them"),
             "Restore the newest snapshot",
             facts.clusterctl("snapshot restore"));
   }
@@ -152,7 +154,7 @@ record GroupWaits(Facts facts) {
             plane ->
                 Reported.unmet(plane, type)
                     .filter(condition -> !condition.message().isEmpty())
-                    .filter(condition -> !condition.message().startsWith(Phrases.GENERATING))
+                    .filter(condition -> !condition.has(ConditionCause.Code.GeneratingCertificates))
                     .map(
                         condition ->
                             Wait.of(cause, text)
@@ -173,14 +175,14 @@ record GroupWaits(Facts facts) {
   private Optional<Wait> findHoldOfUpgrade(ObjectNode plane) {
     Reported rolling = Reported.of(plane, ROLLING_OUT);
     return rolling
-        .findLine(Phrases.NO_WAY_BACK)
+        .find(ConditionCause.Code.Downgrade).map(ConditionCause::message)
         .map(
             line ->
                 Wait.of(
                         Cause.Downgrade,
                         "The control plane cannot be downgraded to an older version")
                     .detail(
-                        line.substring(0, line.indexOf(Phrases.NO_WAY_BACK)) + Phrases.NO_WAY_BACK)
+                        line)
                     .fix(Fix.RestoreVersion, facts.editSourceOf(plane))
                     .look(
                         "To roll back to the snapshot taken before the upgrade, review this plan",
@@ -188,7 +190,7 @@ record GroupWaits(Facts facts) {
         .or(
             () ->
                 rolling
-                    .findLine(Phrases.BEFORE_UPGRADE)
+                    .find(ConditionCause.Code.SnapshotPending).map(ConditionCause::message)
                     .map(
                         line ->
                             Wait.of(
@@ -241,7 +243,7 @@ record GroupWaits(Facts facts) {
         group ->
             Stream.of("ScalingUp", "ScalingDown")
                 .map(type -> Reported.of(group, type))
-                .filter(scaling -> scaling.message().contains(Phrases.BLOCKED))
+                .filter(scaling -> scaling.has(ConditionCause.Code.PreflightFailed))
                 .findFirst()
                 .map(
                     scaling ->

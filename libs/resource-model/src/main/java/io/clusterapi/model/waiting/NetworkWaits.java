@@ -11,6 +11,9 @@ import java.util.Set;
 
 /** Nodes that wait for a network plug-in. Every new Node does so for a while. */
 final class NetworkWaits {
+  /** In a Machine's NodeReady. Kubelets pass it on from containerd and CRI-O. */
+  private static final String NO_NETWORK = "NetworkPluginNotReady";
+
   /** A plug-in gets this long to be installed, to pull its images and to start. */
   private static final Duration START = Duration.ofMinutes(3);
 
@@ -122,6 +125,6 @@ final class NetworkWaits {
 
   private static Optional<Reported> findLack(ObjectNode machine) {
     return Reported.unmet(machine, "NodeReady")
-        .filter(node -> node.message().contains(Phrases.NO_NETWORK));
+        .filter(node -> node.message().contains(NO_NETWORK));
   }
 }

@@ -1,5 +1,7 @@
 package io.clusterapi.model.waiting;
 
+import io.clusterapi.model.conditions.ConditionCause;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.conditions.Conditions;
 import java.time.DateTimeException;
@@ -10,7 +12,7 @@ import java.util.stream.Stream;
 
 /** One condition of any object, also in a provider's older form. Absent texts are empty. */
 record Reported(
-    String type, String status, String reason, String severity, String message, String since) {
+    String type, String status, String reason, String severity, String message, String since, JsonNode source) {
   /** Ordinary steps whose cause depends on the object, so that the catalog names none. */
   private static final Set<String> ROUTINE =
       Set.of(
@@ -36,6 +38,11 @@ record Reported(
           "WaitingForFailureDomainStatus",
           "WaitingForKubeconfig");
 
+  /** A report that is no stored condition, and so has no cause. */
+  Reported(String type, String status, String reason, String severity, String message, String since) {
+    this(type, status, reason, severity, message, since, MissingNode.getInstance());
+  }
+
   static Stream<Reported> all(JsonNode object) {
     return object.at("/status/conditions").valueStream().map(Reported::read);
   }
@@ -60,7 +67,7 @@ record Reported(
         condition.path("reason").asText(""),
         condition.path("severity").asText(""),
         condition.path("message").asText(""),
-        condition.path("lastTransitionTime").asText(""));
+        condition.path("lastTransitionTime").asText(""), condition);
   }
 
   Cause cause() {
@@ -106,12 +113,12 @@ record Reported(
     return message.isEmpty() || reason.isEmpty() ? reason + sentence() : reason + ": " + sentence();
   }
 
-  /** The line of the message that has this phrase. */
-  Optional<String> findLine(String phrase) {
-    return message
-        .lines()
-        .filter(line -> line.contains(phrase))
-        .map(line -> line.strip().replaceFirst("^\\* *", ""))
-        .findFirst();
+  /** The condition's field {@code cause}, if it has this code. */
+  Optional<ConditionCause> find(ConditionCause.Code code) {
+    return ConditionCause.find(source, code);
+  }
+
+  boolean has(ConditionCause.Code code) {
+    return find(code).isPresent();
   }
 }

@@ -1,5 +1,6 @@
 package io.clusterapi.model.waiting;
 
+import io.clusterapi.model.conditions.ConditionCause;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Groups;
@@ -121,7 +122,7 @@ public final class Waits {
         .or(
             () ->
                 Reported.unmet(cluster, "RemoteConnectionProbe")
-                    .filter(probe -> probe.message().contains(Phrases.EXPIRED))
+                    .filter(probe -> probe.has(ConditionCause.Code.ServerCertificateExpired))
                     .map(probe -> expired.about(cluster).because(probe)))
         .map(
             wait ->
@@ -270,7 +271,7 @@ public final class Waits {
     }
     return Optional.of(topology)
         .filter(any -> Set.of("ClusterCreating", "ClusterUpgrading").contains(topology.reason()))
-        .filter(any -> Phrases.HOOK.matcher(topology.message()).lookingAt())
+        .filter(any -> topology.has(ConditionCause.Code.HookBlocking))
         .map(this::hook);
   }
 

@@ -47,7 +47,7 @@ public final class Identities {
           Unsupported.REASON, Diagnosis.at("spec.identityRef", "expected an AzureClusterIdentity, found none"));
     }
     if (isForeign(cluster)) {
-      return denial(cluster, snapshot).flatMap(message -> refuse(NOT_ALLOWED, Diagnosis.of(message).about("spec.identityRef")));
+      return findDenial(cluster, snapshot).flatMap(found -> refuse(NOT_ALLOWED, found));
     }
     Optional<AzureClusterIdentity> identity = find(cluster, snapshot);
     if (identity.isEmpty()) {
@@ -68,13 +68,16 @@ public final class Identities {
    * does not tell whether the other namespace has that identity.
    */
   public static Optional<String> denial(HasMetadata cluster, ClusterSnapshot snapshot) {
+ return findDenial(cluster, snapshot).map(Diagnosis::message);
+}
+
+ private static Optional<Diagnosis> findDenial(HasMetadata cluster, ClusterSnapshot snapshot) {
     if (!isForeign(cluster)) {
       return Optional.empty();
     }
     if (snapshot.featureLevel() < AzureFeatures.LENT_IDENTITIES.level()) {
       return Optional.of(
-          "spec.identityRef.namespace: %s needs feature level %d: finish the upgrade of the management plane"
-              .formatted(AzureFeatures.LENT_IDENTITIES, AzureFeatures.LENT_IDENTITIES.level()));
+          Diagnosis.at("spec.identityRef.namespace", "%s needs feature level %d".formatted(AzureFeatures.LENT_IDENTITIES, AzureFeatures.LENT_IDENTITIES.level())).fix("finish the upgrade of the management plane"));
     }
     boolean consents =
         find(cluster, snapshot)
@@ -87,9 +90,7 @@ public final class Identities {
     return consents
         ? Optional.empty()
         : Optional.of(
-            "AzureClusterIdentity %s is missing or does not allow the namespace %s: correct spec.identityRef, or have the namespace added to its spec.allowedNamespaces.list. An empty spec.allowedNamespaces also needs the annotation %s=true"
-                .formatted(
-                    path(cluster), snapshot.namespace(), AzureClusterIdentity.ALL_NAMESPACES));
+            Diagnosis.of("AzureClusterIdentity %s is missing or does not allow the namespace %s".formatted(path(cluster), snapshot.namespace())).fix(("correct spec.identityRef, or have the namespace added to its" + " spec.allowedNamespaces.list. An empty spec.allowedNamespaces also needs the" + " annotation %s=true").formatted(AzureClusterIdentity.ALL_NAMESPACES)).about("spec.identityRef"));
   }
 
   /** Whether the cluster's namespace may learn a credential of the identity. */

@@ -35,6 +35,6 @@ class DockerFieldsTest extends FieldsContract {
     }
     return object instanceof DevMachine machine
         ? Unsupported.in(machine.getSpec()).map(Diagnosis::message)
-        : Unsupported.in(((DevCluster) object).getSpec());
+        : Unsupported.in(((DevCluster) object).getSpec()).map(Diagnosis::message);
   }
 }

@@ -78,8 +78,7 @@ final class DeprecatedPlaneAdapter implements AksPlaneAdapter<AzureManagedContro
                     .filter(cluster -> !InfraContract.isClusterProvisioned(plane))
                     .flatMap(cluster -> findWrongRange(plane.getSpec().dnsServiceIP, cluster))
                     .map(
-                        message ->
-                            new Refusal(V1Beta1Conditions.READY, "InvalidRequest", message)));
+                        found -> new Refusal(V1Beta1Conditions.READY, "InvalidRequest", found)));
   }
 
   /** The token in the kubeconfig opens every AKS cluster that the identity may enter. */
@@ -97,7 +96,7 @@ final class DeprecatedPlaneAdapter implements AksPlaneAdapter<AzureManagedContro
   }
 
   /** Admission does not see the Cluster. Its ranges count only for the creation. */
-  private static Optional<String> findWrongRange(String dnsAddress, ClusterDesired cluster) {
+  private static Optional<Diagnosis> findWrongRange(String dnsAddress, ClusterDesired cluster) {
     List<String> services = cluster.getServiceCidrs();
     if (services.size() > 1 || cluster.getPodCidrs().size() > 1) {
       return Optional.of(
@@ -111,10 +110,7 @@ final class DeprecatedPlaneAdapter implements AksPlaneAdapter<AzureManagedContro
                     .noneMatch(range -> Cidrs.contains(range, address + "/32")))
         .map(
             address ->
-                ("spec.dnsServiceIP is %s, but the Cluster's Service CIDRs are %s: set"
-                        + " spec.clusterNetwork.services.cidrBlocks to a range that contains that"
-                        + " address")
-                    .formatted(address, services));
+                Diagnosis.of("spec.dnsServiceIP is %s, but the Cluster's Service CIDRs are %s".formatted(address, services)).fix("set spec.clusterNetwork.services.cidrBlocks to a range that contains that address"));
   }
 
   @Override
