@@ -88,9 +88,7 @@ class ExtensionsTest {
             settings: {from: class}
           """);
 
-      awaitMessage(
-          cluster,
-          "BeforeClusterCreate: the extension on-beforeclustercreate.extended is blocking the Cluster: not yet");
+      awaitHook(cluster, "BeforeClusterCreate");
       extension.on("BeforeClusterCreate", PASS);
       awaitMessage(
           cluster,
@@ -112,9 +110,7 @@ class ExtensionsTest {
           .hasMessageContaining("variables[size]");
 
       topology.edit(edited -> edited.put("version", "v1.35.3"));
-      awaitMessage(
-          cluster,
-          "BeforeWorkersUpgrade: the extension on-beforeworkersupgrade.extended is blocking");
+      awaitHook(cluster, "BeforeWorkersUpgrade");
       assertThat(cluster.workerMachines())
           .extracting(machine -> machine.at("/spec/version").asText())
           .containsExactly("v1.34.6");
@@ -277,6 +273,10 @@ class ExtensionsTest {
       stack.api().apply(object);
     }
     return objects;
+  }
+
+  private static void awaitHook(TestCluster cluster, String hook) throws InterruptedException {
+    cluster.await(hook, () -> cluster.cluster().orElseThrow().at("/status/conditions").findValues("cause").stream().anyMatch(cause -> cause.path("subject").asText().equals(hook)));
   }
 
   private static void awaitMessage(TestCluster cluster, String text) throws InterruptedException {

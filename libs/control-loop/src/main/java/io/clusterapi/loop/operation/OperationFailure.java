@@ -20,7 +20,8 @@ public final class OperationFailure extends RuntimeException {
     TERMINAL
   }
 
-  private final Kind kind;
+  private String code = "";
+private final Kind kind;
   private final String reason;
   private final transient Optional<Duration> retryAfter;
   private final boolean throttled;
@@ -127,6 +128,17 @@ public final class OperationFailure extends RuntimeException {
 
   public String reason() {
     return reason;
+  }
+
+  /** Sets the code that the failed system gave, such as a cloud's error code. */
+  public OperationFailure withCode(String given) {
+    code = given;
+    return this;
+  }
+
+  /** Empty if the failed system gave none. */
+  public String code() {
+    return code;
   }
 
   public Optional<Duration> retryAfter() {

@@ -39,7 +39,12 @@ public record OperationState(
   /**
    * Why a try failed: a CamelCase reason and a sentence with what was wanted and found; no secrets.
    */
-  public record Problem(String reason, String message) {}
+  public record Problem(String reason, String message, String code) {
+    /** A problem to which the failed system gave no code. */
+    public Problem(String reason, String message) {
+      this(reason, message, "");
+    }
+  }
 
   public String id() {
     return intent.id();

@@ -376,7 +376,7 @@ class OperationRunner {
     if (failure instanceof OperationFailure known) {
       // A handler may pass on the message of a library, which names the class of its cause.
       String message = PlainWords.withoutClasses(String.valueOf(known.getMessage()));
-      return new Problem(known.reason(), TextRedaction.redact(message));
+      return new Problem(known.reason(), TextRedaction.redact(message), known.code());
     }
     return new Problem(
         "InternalError", ProductFault.report("run the operation " + type, failure, LOG::warn));

@@ -1,5 +1,6 @@
 package io.clusterapi.provider.part;
 
+import io.clusterapi.model.conditions.LegacyMessages;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.clusterapi.provider.part.PartPhase.Cause;
 import java.util.List;
@@ -32,6 +33,7 @@ import java.util.TreeMap;
  * @param failures number of consecutive refused attempts
  * @param reason code of its problem, in CamelCase; null if there is none
  * @param message description of its problem; null if there is none
+ * @param code the cloud's code for its problem; null if it gave none
  * @param removedTags keys of tags and paths that have left the parameters since an operation last
  *     succeeded
  */
@@ -53,8 +55,7 @@ public record PartState(
     long retryAt,
     int failures,
     String reason,
-    String message,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> removedTags) {
+    String message, @JsonInclude(JsonInclude.Include.NON_NULL) String code, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> removedTags) {
 
   /** Attribute of an absent part: the identifier of the resource that was last seen. */
   private static final String LOST = "lost";
@@ -82,6 +83,11 @@ public record PartState(
     attributes = attributes == null ? Map.of() : new TreeMap<>(attributes);
     inputs = inputs == null ? Map.of() : new TreeMap<>(inputs);
     removedTags = removedTags == null ? List.of() : List.copyOf(removedTags);
+  }
+
+  /** A state whose problem has no code of the cloud. */
+  public PartState(String key, String kind, PartPhase phase, boolean adopted, String id, Map<String, String> attributes, String parameters, Map<String, String> inputs, String operation, int serial, int incarnation, boolean uncertain, long asOf, long createdAt, long retryAt, int failures, String reason, String message, List<String> removedTags) {
+    this(key, kind, phase, adopted, id, attributes, parameters, inputs, operation, serial, incarnation, uncertain, asOf, createdAt, retryAt, failures, reason, message, null, removedTags);
   }
 
   /** A part that upstream has made. Unless it is only looked up, its first operation claims it. */
@@ -143,6 +149,15 @@ public record PartState(
         null,
         null,
         List.of());
+  }
+
+  /** Whether its problem has this code of the cloud. */
+  public boolean failedWith(String wanted) {
+    return message != null && wanted.equals(code == null ? LegacyMessages.readCloudCode(message) : code);
+  }
+
+  PartState coded(String given) {
+    return edit().code(given.isEmpty() ? null : given).state();
   }
 
   /** One attribute, or empty text. */

@@ -1,5 +1,6 @@
 package io.clusterapi.provider.part;
 
+import java.util.Objects;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,6 +23,7 @@ final class PartStateBuilder {
   private int failures;
   private String reason;
   private String message;
+ private String code;
   private List<String> removedTags;
 
   PartStateBuilder(PartState old) {
@@ -41,6 +43,7 @@ final class PartStateBuilder {
     failures = old.failures();
     reason = old.reason();
     message = old.message();
+ code = old.code();
     removedTags = old.removedTags();
   }
 
@@ -118,10 +121,16 @@ final class PartStateBuilder {
   }
 
   PartStateBuilder problem(String why, String text) {
-    reason = why;
+    code = Objects.equals(text, message) ? code : null;
+reason = why;
     message = text;
     return this;
   }
+
+ PartStateBuilder code(String given) {
+ code = given;
+ return this;
+}
 
   PartState state() {
     return new PartState(
@@ -141,8 +150,6 @@ final class PartStateBuilder {
         createdAt,
         retryAt,
         failures,
-        reason,
-        message,
-        removedTags);
+        reason, message, code, removedTags);
   }
 }

@@ -115,8 +115,7 @@ public final class ClusterParts {
     boolean missed =
         known
             .part(KEY_NETWORK)
-            .map(PartState::message)
-            .filter(message -> message.endsWith("(ResourceGroupNotFound)"))
+            .filter(network -> network.failedWith("ResourceGroupNotFound"))
             .isPresent();
     return known.part(PartKeys.KEY_NETWORK_GROUP).isPresent()
         || (missed && !place.networkGroup().equalsIgnoreCase(place.group()));

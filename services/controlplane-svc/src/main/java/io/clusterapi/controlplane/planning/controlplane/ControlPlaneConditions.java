@@ -1,5 +1,7 @@
 package io.clusterapi.controlplane.planning.controlplane;
 
+import io.clusterapi.model.KubeletVersions;
+import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.controlplane.pki.ClusterSecrets;
 import io.clusterapi.controlplane.planning.certificates.Certificates;
 import io.clusterapi.controlplane.planning.cluster.ConditionText;
@@ -31,7 +33,6 @@ import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.controlplane.KubeadmControlPlaneStatus;
 import io.clusterapi.model.controlplane.KubeadmControlPlaneStatus.LastRemediation;
 import io.clusterapi.model.core.StatusVersion;
-import io.clusterapi.model.waiting.Phrases;
 import io.clusterapi.planning.Note;
 import io.clusterapi.planning.Obstacle;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -80,8 +81,7 @@ final class ControlPlaneConditions {
     this.status = controlPlane.getStatus();
   }
 
-  void setCertificates(Certificates.State certificates) {
-    set(
+  void setCertificates(Certificates.State certificates) { Condition available = 
         Conditions.of(
             "CertificatesAvailable",
             certificates.complete(),
@@ -89,7 +89,8 @@ final class ControlPlaneConditions {
                 certificates.complete(),
                 ControlPlaneReason.Available,
                 ControlPlaneReason.NotAvailable),
-            certificates.problem()));
+            certificates.problem());
+ set(certificates.generating() ? ConditionCause.of(ConditionCause.Code.GeneratingCertificates).addTo(available) : available);
   }
 
   void setDeleting(Condition condition) {
@@ -230,7 +231,7 @@ final class ControlPlaneConditions {
   private Condition upToDate(ControlPlaneMachine machine) {
     boolean current = upToDate.test(machine);
     String observed = Conditions.message(MachineHealth.conditions(machine), "UpToDate");
-    if (current && observed.startsWith(Phrases.OTHER_KUBELET)) {
+    if (current && runsOtherKubelet(machine)) {
       return Conditions.of("UpToDate", false, "NotUpToDate", observed);
     }
     return Conditions.of(
@@ -238,6 +239,14 @@ final class ControlPlaneConditions {
         current,
         current ? "UpToDate" : "NotUpToDate",
         ConditionText.bullets(upToDate.differences().getOrDefault(machine.name(), List.of())));
+  }
+
+  /** The reason Updating without an update under way means that only the kubelet differs. */
+  private static boolean runsOtherKubelet(ControlPlaneMachine machine) {
+    List<Condition> observed = MachineHealth.conditions(machine);
+    return Conditions.reason(observed, "UpToDate").equals("Updating")
+        && !Conditions.isTrue(observed, "Updating")
+        && !KubeletVersions.matches(machine.observed().orElseThrow().getVersion(), machine.version());
   }
 
   /** Sets a condition while an add-on cannot be updated. Upstream only logs the problem. */
@@ -354,6 +363,7 @@ final class ControlPlaneConditions {
     if (!causes.isEmpty()) {
       rollingOut.setMessage(rollingOut.getMessage() + "\n" + ConditionText.bullets(causes));
     }
+ scope.holdCause().ifPresent(cause -> cause.addTo(rollingOut));
     InPlaceUpdater.showReason(rollingOut, InPlaceUpdates.findQuestions(scope));
     return rollingOut;
   }
@@ -364,29 +374,33 @@ final class ControlPlaneConditions {
       return Conditions.of("ScalingUp", false, ControlPlaneReason.NotScalingUp.name(), "");
     }
     boolean up = machines.size() < desired;
-    return Conditions.of(
+    return withBlockers(Conditions.of(
         "ScalingUp",
         up,
         reason(up, ControlPlaneReason.ScalingUp, ControlPlaneReason.NotScalingUp),
-        up ? scalingMessage("up", desired) : "");
+        up ? scalingMessage("up", desired) : ""));
   }
 
   private Condition scalingDown() {
     int desired = Metadata.isDeleting(controlPlane) ? 0 : ControlPlaneSpecs.replicas(controlPlane);
     boolean down = machines.size() > desired;
-    return Conditions.of(
+    return withBlockers(Conditions.of(
         "ScalingDown",
         down,
         reason(down, ControlPlaneReason.ScalingDown, ControlPlaneReason.NotScalingDown),
-        down ? scalingMessage("down", desired) : "");
+        down ? scalingMessage("down", desired) : ""));
   }
 
   private String scalingMessage(String direction, int desired) {
-    String text =
-        "Scaling " + direction + " from " + machines.size() + " to " + desired + " replicas";
-    return scope.blockers().isEmpty() || Metadata.isDeleting(controlPlane)
-        ? text
-        : text + " is blocked because:\n" + ConditionText.bullets(scope.blockers());
+    return "Scaling " + direction + " from " + machines.size() + " to " + desired + " replicas";
+  }
+
+  private Condition withBlockers(Condition scaling) {
+    if (!scaling.getStatus().equals(Conditions.TRUE) || scope.blockers().isEmpty() || Metadata.isDeleting(controlPlane)) {
+      return scaling;
+    }
+    scaling.setMessage(scaling.getMessage() + " is blocked because:\n" + ConditionText.bullets(scope.blockers()));
+    return ConditionCause.of(ConditionCause.Code.PreflightFailed).addTo(scaling);
   }
 
   private Condition available(ControlPlaneHealth health, boolean stacked) {
@@ -394,7 +408,9 @@ final class ControlPlaneConditions {
       return unavailable("Control plane not yet initialized");
     }
     if (health.isLost()) {
-      return unavailable(health.describeLoss());
+      Condition lost = unavailable(health.describeLoss());
+ health.findLossCause().ifPresent(cause -> cause.addTo(lost));
+ return lost;
     }
     if (stacked && !health.etcdSeen()) {
       Instant deadline =

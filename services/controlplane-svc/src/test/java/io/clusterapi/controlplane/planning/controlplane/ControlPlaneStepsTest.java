@@ -53,6 +53,7 @@ class ControlPlaneStepsTest {
               assertThat(found.getStatus()).isEqualTo("False");
               assertThat(found.getMessage())
                   .isEqualTo("Generating c1-ca, c1-etcd, c1-proxy, c1-sa");
+assertThat(found.getAdditionalProperties()).containsEntry("cause", Map.of("code", "GeneratingCertificates"));
             });
     assertThat(condition(cluster, "Available").getMessage())
         .isEqualTo("Control plane not yet initialized");
@@ -60,6 +61,7 @@ class ControlPlaneStepsTest {
         .isEqualTo(
             "Scaling up from 0 to 3 replicas is blocked because:\n"
                 + "* waiting for the cluster's certificates");
+assertThat(condition(cluster, "ScalingUp").getAdditionalProperties()).containsEntry("cause", Map.of("code", "PreflightFailed"));
   }
 
   /** Whatever was written, the adoption that comes a moment later would find it changed. */

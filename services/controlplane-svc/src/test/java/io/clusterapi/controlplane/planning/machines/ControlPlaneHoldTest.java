@@ -2,6 +2,7 @@ package io.clusterapi.controlplane.planning.machines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
 import io.clusterapi.loop.testing.Permits;
 import io.clusterapi.model.controlplane.KubeadmControlPlaneSpec;
 import io.clusterapi.model.rollout.ClusterRollout;
@@ -101,6 +102,7 @@ class ControlPlaneHoldTest extends HoldFixture {
     cluster.stuck = true;
     cluster.play();
     assertThat(rollingOut().getMessage()).startsWith("Certificates expire soon");
+assertThat(rollingOut().getAdditionalProperties()).containsEntry("cause", Map.of("code", "HoldOverridden"));
     cluster.stuck = false;
     cluster.play();
 

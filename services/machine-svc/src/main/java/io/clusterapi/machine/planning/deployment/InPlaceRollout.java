@@ -1,5 +1,6 @@
 package io.clusterapi.machine.planning.deployment;
 
+import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.InPlaceUpdater;
@@ -57,7 +58,7 @@ import java.util.TreeSet;
 public final class InPlaceRollout {
   public static final String ASK = "can-update-machine-set";
 
-  private static final String BLOCKED = "Updates in place wait: ";
+  
 
   /**
    * The request of {@link #ASK}.
@@ -94,6 +95,7 @@ public final class InPlaceRollout {
   private final PlanningScope<MachineDeployment, ?> scope;
   private final List<Operation> questions = new ArrayList<>();
   private final Set<String> remarks = new TreeSet<>();
+ private boolean preflightFailed;
   private final Set<String> handingOver = new HashSet<>();
 
   InPlaceRollout(PlanningScope<MachineDeployment, ?> scope) {
@@ -139,9 +141,7 @@ public final class InPlaceRollout {
 
   /** Whether the deployment waits for preflight checks. */
   static boolean isBlocked(MachineDeployment deployment) {
-    return findRollingOut(deployment)
-        .filter(condition -> condition.getMessage().contains(BLOCKED))
-        .isPresent();
+    return deployment.getStatus() != null && ConditionCause.find(deployment.getStatus().conditions, "RollingOut", ConditionCause.Code.PreflightFailed).isPresent();
   }
 
   /**
@@ -161,7 +161,8 @@ public final class InPlaceRollout {
         inquiries.stream().filter(Inquiry::isBlocked).map(Inquiry::set).toList();
     List<String> blocked =
         covered.isEmpty() ? List.of() : PreflightChecks.failing(current, scope.snapshot());
-    blocked.forEach(check -> remarks.add(BLOCKED + check));
+    blocked.forEach(check -> remarks.add("Updates in place wait: " + check));
+ preflightFailed |= !blocked.isEmpty();
     Optional<Scaling> step =
         kept.isEmpty() ? Optional.of(replacing) : planWithout(kept, current, sets, unavailable);
     if (!blocked.isEmpty() || step.isEmpty() || inquiries.stream().anyMatch(Inquiry::isDelayed)) {
@@ -253,6 +254,7 @@ public final class InPlaceRollout {
   /** Forgets the answers that this plan did not use, and adds its remarks to the written status. */
   void finish() {
     InPlaceUpdater.forgetOthers(scope, ASK, questions);
+ findRollingOut(scope.object()).filter(any -> preflightFailed).ifPresent(ConditionCause.of(ConditionCause.Code.PreflightFailed)::addTo);
     findRollingOut(scope.object())
         .ifPresent(
             condition -> {

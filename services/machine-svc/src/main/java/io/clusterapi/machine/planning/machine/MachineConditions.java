@@ -1,5 +1,7 @@
 package io.clusterapi.machine.planning.machine;
 
+import io.clusterapi.model.conditions.ConditionCause;
+import io.clusterapi.machine.planning.state.RolloutReasons;
 import io.clusterapi.events.ConditionStatus;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.machine.planning.state.ClusterSummary;
@@ -20,7 +22,6 @@ import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineReadinessGate;
 import io.clusterapi.model.core.MachineStatus;
 import io.clusterapi.model.runtime.InPlaceMarks;
-import io.clusterapi.model.waiting.Phrases;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.time.Instant;
@@ -227,11 +228,12 @@ public final class MachineConditions {
     // A control plane reports an update from its order until it has seen the end.
     boolean ordered = summary.outdated().equals(List.of(InPlaceMarks.MESSAGE));
     if (!summary.outdated().isEmpty() && !ordered) {
-      return Conditions.of(
+      Condition outdated = Conditions.of(
           "UpToDate",
           false,
           MachineReason.NotUpToDate.name(),
           "* " + String.join("\n* ", summary.outdated()));
+ return summary.outdated().contains(RolloutReasons.ROTATED) ? ConditionCause.of(ConditionCause.Code.CredentialsRotated).addTo(outdated) : outdated;
     }
     if (ordered || MachineUpdate.isUnderWay(machine)) {
       return Conditions.of(
@@ -246,11 +248,11 @@ public final class MachineConditions {
             ? null
             : machine.getStatus().nodeInfo.getKubeletVersion();
     if (wanted != null && running != null && !KubeletVersions.matches(running, wanted)) {
-      return Conditions.of(
+      return ConditionCause.of(ConditionCause.Code.KubeletVersionDiffers).addTo(Conditions.of(
           "UpToDate",
           false,
           MachineReason.Updating.name(),
-          Phrases.OTHER_KUBELET + running + ", " + wanted + " required");
+          "* Node.status.nodeInfo.kubeletVersion " + running + ", " + wanted + " required"));
     }
     return Conditions.of(
         "UpToDate", true, MachineReason.UpToDate.name(), MachineUpdate.describeResidue(machine));
