@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.http.HttpResponse;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -312,6 +313,17 @@ public final class ApiClient {
   public boolean delete(String apiVersion, String kind, String namespace, String name) {
     Target target = new Target(required(apiVersion, kind), namespace, name);
     return !connection.call("delete " + target, client -> target.in(client).delete()).isEmpty();
+  }
+
+  /**
+   * Whether a cluster may use a template, an identity or a Secret. The API then answers the dry run
+   * of its deletion with a warning. False if the object is missing or the deletion is rejected.
+   */
+  public boolean mayBeInUse(ObjectNode object) {
+    Target target = target(object);
+    HttpResponse<String> answer =
+        connection.tryDelete(target.type().collection(target.namespace()) + "/" + target.name());
+    return answer.code() >= 500 || !answer.headers("Warning").isEmpty();
   }
 
   /**

@@ -92,6 +92,17 @@ final class Connection {
     }
   }
 
+  /** Sends a DELETE as a dry run, and returns the answer whatever its status. */
+  HttpResponse<String> tryDelete(String path) {
+    return get(
+        path + "?dryRun=All",
+        request ->
+            request
+                .timeout(ClientFactory.REQUEST_SECONDS, TimeUnit.SECONDS)
+                .delete("application/json", "{\"dryRun\":[\"All\"]}"),
+        String.class);
+  }
+
   /** The missing node when the text is not JSON. */
   static JsonNode parse(String text) {
     try {

@@ -167,6 +167,7 @@ final class Qualify implements Callable<Integer> {
         new Qualification(
             api,
             manifest,
+            provider,
             commands,
             Duration.ofSeconds(timeoutSeconds),
             startReport(api, manifest, file));

@@ -1,5 +1,6 @@
 package io.clusterapi.clusterctl.qualify;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.generate.YamlText;
@@ -30,6 +31,7 @@ public final class Qualification {
 
   private final ApiClient api;
   private final TrialManifest manifest;
+  private final String provider;
   private final Commands commands;
   private final Duration timeout;
   private final QualificationReport report;
@@ -38,14 +40,20 @@ public final class Qualification {
   private boolean stopped;
   private boolean created;
 
+  /** The search for leftovers needs the class, also after its deletion. */
+  private TrialManifest searched;
+
   public Qualification(
       ApiClient api,
       TrialManifest manifest,
+      String provider,
       Commands commands,
       Duration timeout,
       QualificationReport report) {
     this.api = api;
     this.manifest = manifest;
+    this.searched = manifest;
+    this.provider = provider;
     this.commands = commands;
     this.timeout = timeout;
     this.report = report;
@@ -187,11 +195,14 @@ public final class Qualification {
       if (waiter.retry(() -> manifest.owns(api, manifest.cluster()))) {
         require("delete", List.of());
       }
-      return waiter.retry(
-          () -> {
-            manifest.deleteRemains(api);
-            return Verdict.PASSED;
-          });
+      TrialRemains remains = new TrialRemains(api, manifest, provider, waiter);
+      searched = manifest.withClass(waiter.retry(remains::findCreated));
+      for (ObjectNode kept : waiter.retry(remains::delete)) {
+        report.log(
+            "Kept %s, because another cluster may use it. To delete it later, repeat the command with --cleanup %s"
+                .formatted(TrialManifest.title(kept), manifest.name()));
+      }
+      return Verdict.PASSED;
     } catch (Failure failure) {
       throw new Failure(
           failure.text(),
@@ -209,7 +220,7 @@ public final class Qualification {
   }
 
   private CloudInventory search(Predicate<CloudInventory> expected) {
-    CloudInventory found = waiter.until(() -> CloudInventory.fetch(api, manifest), expected);
+    CloudInventory found = waiter.until(() -> CloudInventory.fetch(api, searched), expected);
     found.lines().forEach(report::log);
     return found;
   }

@@ -4,12 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.model.Groups;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.ManifestObject;
 import io.clusterapi.model.manifest.Manifests;
 import io.clusterapi.model.move.MovingObjects;
 import io.clusterapi.model.redaction.FieldRedaction;
+import io.clusterapi.model.usage.Usage;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -126,23 +128,36 @@ public record TrialManifest(String namespace, String name, List<ObjectNode> obje
 
   /** Whether the object exists, and this qualification has created it. */
   boolean owns(ApiClient api, JsonNode object) {
-    return findStored(api, object)
-        .filter(
-            stored -> stored.at("/metadata/annotations").path(CREATED_FOR).asText().equals(name))
-        .isPresent();
+    return findStored(api, object).filter(this::hasCreated).isPresent();
   }
 
-  /** Keeps a Namespace, in which others may have created objects meanwhile. */
-  void deleteRemains(ApiClient api) {
-    for (ObjectNode object : Stream.concat(Stream.of(healthCheck()), objects.stream()).toList()) {
-      if (!object.path("kind").asText().equals("Namespace") && owns(api, object)) {
-        api.delete(
-            object.path("apiVersion").asText(),
-            object.path("kind").asText(),
-            object.at("/metadata/namespace").asText(),
-            MovingObjects.name(object));
+  /** A topology copies the annotations of its class's templates, and so may a user. */
+  boolean hasCreated(ObjectNode stored) {
+    boolean own =
+        stored.path("kind").asText().equals("Cluster")
+            ? MovingObjects.name(stored).equals(name)
+            : !Usage.isOfTopology(stored)
+                && stored
+                    .at("/metadata/labels")
+                    .path(Groups.CLUSTER_NAME_LABEL)
+                    .asText(name)
+                    .equals(name);
+    return own && stored.at("/metadata/annotations").path(CREATED_FOR).asText().equals(name);
+  }
+
+  /** This manifest with the stored class and templates that it lacks. */
+  TrialManifest withClass(List<ObjectNode> stored) {
+    List<String> declared = objects.stream().map(TrialManifest::title).toList();
+    List<ObjectNode> all = new ArrayList<>(objects);
+    for (ObjectNode object : stored) {
+      if (object.path("kind").asText().matches("ClusterClass|.*Template")
+          && !declared.contains(title(object))) {
+        ObjectNode copy = object.deepCopy().retain("apiVersion", "kind", "metadata", "spec");
+        copy.withObject("/metadata").retain("name", "namespace");
+        all.add(copy);
       }
     }
+    return new TrialManifest(namespace, name, all);
   }
 
   /** Selects only the Machine that {@link #unhealthyPatch} was applied to. */
@@ -165,7 +180,7 @@ public record TrialManifest(String namespace, String name, List<ObjectNode> obje
     return patch;
   }
 
-  private static Optional<ObjectNode> findStored(ApiClient api, JsonNode object) {
+  static Optional<ObjectNode> findStored(ApiClient api, JsonNode object) {
     return api.get(
         object.path("apiVersion").asText(),
         object.path("kind").asText(),
@@ -173,7 +188,7 @@ public record TrialManifest(String namespace, String name, List<ObjectNode> obje
         MovingObjects.name(object));
   }
 
-  private static String title(JsonNode object) {
+  static String title(JsonNode object) {
     return object.path("kind").asText() + " " + MovingObjects.name(object);
   }
 

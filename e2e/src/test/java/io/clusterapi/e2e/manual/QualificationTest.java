@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.e2e.stack.EndpointAddresses;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.SimulatedClouds;
 import io.clusterapi.e2e.stack.Stack;
+import io.clusterapi.e2e.stack.TestCluster;
+import io.clusterapi.model.Groups;
+import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.check.CheckRequest;
@@ -19,6 +23,7 @@ import io.clusterapi.model.manifest.Manifests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
@@ -145,6 +150,72 @@ class QualificationTest {
   }
 
   @Test
+  void theCleanupRemovesItsClassOnceNoOtherClusterUsesIt() throws Exception {
+    String flavor = "--flavor complete-topology ";
+    startUntil("aws", flavor, "== inventory").destroy();
+    String name = cluster();
+    ObjectNode other = stack.api().get(TestCluster.CORE, "Cluster", "default", name).orElseThrow();
+    JsonNode labels = other.at("/metadata/labels");
+    other.putObject("metadata").put("name", "other").put("namespace", "default");
+    other.withObject("/metadata").set("labels", labels);
+    other.withObject("/metadata/labels").remove(Groups.CLUSTER_NAME_LABEL);
+    other.withObject("/spec").retain("topology", "clusterNetwork");
+    other.remove("status");
+    stack.api().create(other);
+    TestCluster neighbor = new TestCluster(stack, "default", "other");
+    neighbor.await("its Machines", () -> neighbor.machines().size() == 3);
+    List<String> used = listShared().stream().filter(one -> !one.contains(name)).toList();
+
+    assertThat(qualify(0, "aws", flavor + "--cleanup " + name)).contains("Kept ClusterClass");
+    assertThat(listShared()).containsAll(used);
+
+    neighbor.delete();
+    neighbor.awaitGone();
+    assertThat(qualify(0, "aws", flavor + "--cleanup " + name)).doesNotContain("Kept");
+    await().untilAsserted(() -> assertThat(listShared()).isEmpty());
+  }
+
+  @Test
+  void theCleanupKeepsCredentialsThatAnotherClusterUses() throws Exception {
+    startUntil("azure", "", "== inventory").destroy();
+    String name = cluster();
+    String version = Kinds.findByArgument("AzureCluster").orElseThrow().apiVersion();
+    JsonNode spec =
+        stack.api().get(version, "AzureCluster", "default", name).orElseThrow().get("spec");
+    ObjectNode other = Mapper.json().createObjectNode();
+    other.put("apiVersion", version).put("kind", "AzureCluster");
+    other.putObject("metadata").put("name", "other").put("namespace", "default");
+    other.set(
+        "spec", spec.<ObjectNode>deepCopy().retain("identityRef", "location", "subscriptionID"));
+    stack.api().create(other);
+    List<String> credentials =
+        listShared().stream().filter(one -> one.matches(".*[Ii]dentity.*")).toList();
+
+    assertThat(qualify(0, "azure", "--cleanup " + name))
+        .contains("Kept AzureClusterIdentity", "Kept Secret");
+    Thread.sleep(Duration.ofSeconds(30).toMillis());
+    assertThat(listShared()).hasSize(2).isEqualTo(credentials);
+
+    stack.api().delete(version, "AzureCluster", "default", "other");
+    qualify(0, "azure", "--cleanup " + name);
+    await().untilAsserted(() -> assertThat(listShared()).isEmpty());
+  }
+
+  /** The objects that clusters can share, without those that are being deleted. */
+  private static List<String> listShared() {
+    return Kinds.all().stream()
+        .filter(
+            kind -> kind.kind().matches("ClusterClass|Secret|.*(Template|ChartProxy|rIdentity)"))
+        .filter(Kind::namespaced)
+        .flatMap(kind -> stack.api().typeInGroup(kind.group(), kind.kind()).stream())
+        .flatMap(
+            type -> stack.api().list(type.apiVersion(), type.kind(), "default").items().stream())
+        .filter(object -> !object.path("metadata").has("deletionTimestamp"))
+        .map(object -> object.path("kind").asText() + " " + object.at("/metadata/name").asText())
+        .toList();
+  }
+
+  @Test
   void nothingIsCreatedWithoutConsentOrWithWrongOptions() throws IOException {
     assertThat(qualify(1, "aws", ""))
         .contains("AWSCluster qualify-", "Begin? [y/N]", "not confirmed");
@@ -175,8 +246,13 @@ class QualificationTest {
   }
 
   private Process startUntil(String step) throws IOException {
+    return startUntil("aws", "", step);
+  }
+
+  private Process startUntil(String cloud, String options, String step) throws IOException {
     Process command =
-        Commands.start(stack.local().kubeconfig(), List.of(line("aws", "--yes").split(" ")));
+        Commands.start(
+            stack.local().kubeconfig(), List.of(line(cloud, options + "--yes").split(" ")));
     Commands.awaitStep(command, step);
     return command;
   }
