@@ -169,7 +169,7 @@
       io/clusterapi/model/**/*Test, io/clusterapi/schemas/**/*Test, io/clusterapi/topology/**/*Test,
       **/planning/**/*Test, **/lifecycle/*Test, **/loop/plan/*Test, **/provider/part/*Test,
       ArchitectureTest, AgentTargetsTest, LifeTest, SeedsTest, MachineServiceTest,
-      CompatibilityTest, PlantedBreaksTest, DeletionPrimitivesTest
+      CompatibilityTest, PlantedBreaksTest, DeletionPrimitivesTest, HelmPrimitiveTest
     </test.classes>
     <test.lane>daily</test.lane>
     <test.left-out>ci | long | real</test.left-out>

@@ -67,7 +67,7 @@ class DeletionPrimitivesTest {
           new Primitive(
               PartRequest.class,
               "<init>",
-              Set.of("PartGraph", "PartRequest", "Rehearsal", "PartSurvey")));
+              Set.of("PartGraph", "PartRequest", "PartRequests", "Rehearsal", "PartSurvey")));
 
   /** Each method bypasses a guard. */
   static final class Planted {
