@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.e2e.stack.EndpointAddresses;
 import io.clusterapi.local.cluster.Recipe;
+import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.operations.Protection;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,7 @@ record Neighbor(FlavorFiles lender, String endpoint) {
   static boolean fits(FlavorFiles files) {
     List<ObjectNode> file = files.render(Recipe.KUBERNETES, Map.of());
     return !files.provider().equals("azure")
+        && ProviderCatalog.named(files.provider()).orElseThrow().flavors().contains(files.flavor())
         && find(file, "KubeadmControlPlane").isPresent()
         && find(file, "MachineDeployment").isPresent();
   }
