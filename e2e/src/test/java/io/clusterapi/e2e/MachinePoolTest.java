@@ -19,7 +19,10 @@ import io.clusterapi.model.manifest.Manifests;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeConditionBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.clusterapi.local.Component;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -90,12 +93,48 @@ public class MachinePoolTest {
         "another worker", () -> workers(cluster).size() == 1 && !workers(cluster).contains(first));
     cluster.awaitReady(1, 1);
 
+    restartWithARotatedSecret(cluster);
+
     cluster.deleteAndAwaitGone(cluster.builtIn(1, 0));
     assertThat(stack.ledger().live(cluster.name())).isEmpty();
     assertThat(stack.api().get(TestCluster.AWS, "AWSMachinePool", cluster.namespace(), POOL))
         .isEmpty();
     assertThat(stack.api().get(TestCluster.BOOTSTRAP, "KubeadmConfig", cluster.namespace(), POOL))
         .isEmpty();
+  }
+
+  private void restartWithARotatedSecret(TestCluster cluster) throws Exception {
+    String secret =
+        "{apiVersion: v1, kind: Secret, metadata: {namespace: pooled, name: registry}, stringData: {auth: %s}}";
+    stack.api().apply(ClassCluster.yaml(secret.formatted("old")));
+    String first = workers(cluster).get(0);
+    ObjectNode file =
+        ClassCluster.yaml(
+            "spec: {files: [{path: /etc/auth, contentFrom: {secret: {name: registry, key: auth}}}]}");
+    stack.api().patch(TestCluster.BOOTSTRAP, "KubeadmConfig", cluster.namespace(), POOL, file);
+    String second = awaitSuccessor(cluster, first);
+    assertThat(console(second)).contains("wrote /etc/auth (4 bytes");
+
+    stack.api().apply(ClassCluster.yaml(secret.formatted("the-rotated-password")));
+    Commands.clusterctl(stack.local().kubeconfig(), 0, "rollout restart mp/" + POOL + " -n pooled");
+
+    assertThat(console(awaitSuccessor(cluster, second))).contains("wrote /etc/auth (21 bytes");
+  }
+
+  private static String awaitSuccessor(TestCluster cluster, String providerId)
+      throws InterruptedException {
+    cluster.await(
+        "another worker",
+        () -> workers(cluster).size() == 1 && !workers(cluster).contains(providerId));
+    return workers(cluster.awaitReady(1, 1)).get(0);
+  }
+
+  private String console(String providerId) throws IOException {
+    String path = "/machines/" + providerId.replaceFirst(".*/", "") + "/log";
+    try (InputStream log =
+        stack.local().address(Component.SIMULATOR).resolve(path).toURL().openStream()) {
+      return new String(log.readAllBytes(), StandardCharsets.UTF_8);
+    }
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.e2e.stack.ClassCluster;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
@@ -106,6 +107,43 @@ class WorkersTest {
     cluster.awaitReady(1, 3);
     assertThat(names()).hasSize(3).contains(sick.get(1)).doesNotContain(sick.get(0));
     stack.api().delete(TestCluster.CORE, "MachineHealthCheck", cluster.namespace(), "crew");
+  }
+
+  @Test
+  void withOnDeleteAnUnhealthyOutdatedWorkerIsReplacedFromTheNewTemplate() throws Exception {
+    Set<String> before = names();
+    String sick = before.iterator().next();
+    changeDeployment("{rollout: {strategy: {type: OnDelete, rollingUpdate: null}}}");
+    changeDeployment("{template: {spec: {failureDomain: eu-central-1b}}}");
+    apply(
+        """
+        apiVersion: cluster.x-k8s.io/v1beta2
+        kind: MachineHealthCheck
+        metadata: {name: on-delete, namespace: workers}
+        spec:
+          clusterName: crew
+          selector: {matchLabels: {cluster.x-k8s.io/deployment-name: crew-md-0}}
+          checks:
+            unhealthyNodeConditions: [{type: %s, status: "False", timeoutSeconds: 5}]
+        """
+            .formatted(BAD));
+    try {
+      cluster.await("an outdated worker", () -> !isUpToDate(sick));
+      condition(sick, "False");
+      cluster.await("its replacement", () -> names().size() == 3 && !names().contains(sick));
+      cluster.awaitReady(1, 3);
+
+      assertThat(names())
+          .filteredOn(name -> !before.contains(name))
+          .singleElement()
+          .extracting(name -> machine(name).at("/spec/failureDomain").asText())
+          .isEqualTo("eu-central-1b");
+    } finally {
+      stack.api().delete(TestCluster.CORE, "MachineHealthCheck", cluster.namespace(), "on-delete");
+      changeDeployment("{rollout: {strategy: {type: RollingUpdate}}}");
+    }
+    cluster.await(
+        "the rollout", () -> names().size() == 3 && names().stream().allMatch(this::isUpToDate));
   }
 
   /** Rules give the order, budgets and volumes hold the host, and a timeout lets it go. */
@@ -236,6 +274,15 @@ class WorkersTest {
     stack
         .api()
         .patch(TestCluster.CORE, "MachineDeployment", cluster.namespace(), "crew-md-0", patch);
+  }
+
+  private void changeDeployment(String spec) {
+    ObjectNode patch = ClassCluster.yaml("spec: " + spec);
+    stack.api().patch(TestCluster.CORE, "MachineDeployment", cluster.namespace(), "crew-md-0", patch);
+  }
+
+  private boolean isUpToDate(String machine) {
+    return condition("Machine", machine, "UpToDate").path("status").asText().equals("True");
   }
 
   private void rule(String name, String drain) {
