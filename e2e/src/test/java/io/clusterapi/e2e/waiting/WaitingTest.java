@@ -132,9 +132,9 @@ class WaitingTest {
     advice.follow(Fix.Approve, Cause.PreflightFailed);
     assertThat(run(0, UPGRADE + " --dry-run")).contains("has a gate that cannot pass");
     seesHold(Cause.PreflightFailed);
-    advice.follow(Fix.WaiveFindings, Cause.Approval);
     // The workers are a change of their own, which would need another approval.
     patch("RolloutPolicy", "fleet", "{spec: {stages: [{name: all, clusterSelector: {}}]}}");
+    advice.follow(Fix.WaiveFindings, Cause.GateUnknown);
     run(0, UPGRADE + " --timeout=60");
 
     sees(Cause.GateUnknown, SOON, true);
