@@ -116,9 +116,12 @@ class SharedAzureIdentityTest {
 
     allow("{list: [lender]}");
     awaitSaid("AzureCluster", "does not allow the namespace guest");
-    assertThat(Commands.clusterctl(stack.local().kubeconfig(), 0, "delete cluster %s -n guest --dry-run".formatted(cluster.name())))
-        .contains("The cloud could not be listed", "does not allow the namespace guest")
-        ;
+    assertThat(
+            Commands.clusterctl(
+                stack.local().kubeconfig(),
+                0,
+                "delete cluster %s -n guest --dry-run".formatted(cluster.name())))
+        .contains("The cloud could not be listed", "does not allow the namespace guest");
     cluster.delete();
     awaitSaid("AzureMachine", "does not allow the namespace guest");
     assertThat(resources()).isNotEmpty().containsAll(made);

@@ -71,7 +71,9 @@ final class PreviewInvariant {
       boolean complete =
           plan.path("complete").asBoolean()
               || (notes.contains(VOLUMES_OF_VSPHERE) && !OTHER_GAPS.matcher(notes).find());
-      System.out.printf("The preview of %s lists %d resources. Complete: %b%n", name, plan.at("/destroys/cloud").size(), complete);
+      System.out.printf(
+          "The preview of %s lists %d resources. Complete: %b%n",
+          name, plan.at("/destroys/cloud").size(), complete);
       return Optional.of(
               new PreviewComparison(before, plan.at("/destroys/cloud").findValuesAsText("id")))
           .filter(comparison -> complete && plan.has("destroys"))

@@ -1,6 +1,5 @@
 package io.clusterapi.aws;
 
-import io.clusterapi.simulator.cloud.LateReads;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
@@ -11,6 +10,7 @@ import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.lifecycle.Marks;
 import io.clusterapi.provider.service.DeletionPreview;
 import io.clusterapi.simulator.cloud.Fault;
+import io.clusterapi.simulator.cloud.LateReads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +44,7 @@ class AwsServicesTest extends OnSimulator<AwsFixture> {
   void aTargetGroupWithoutALoadBalancerIsDeletedWithTheNetwork() {
     ProviderRun run = provisioned(AwsFixture.oneZone(), AwsFixture.template());
     in(run).targetGroup("alone", OURS);
- run.during(LateReads.LAG);
+    run.during(LateReads.LAG);
 
     run.delete();
 

@@ -34,7 +34,9 @@ class PartlyCreatedTest extends OnSimulator<AwsFixture> {
     assertThat(notCreated(run)).isEmpty();
     run.restart();
     // The search no longer shows the VPC, so the deletion needs the stored identifier.
-    faults(new Fault("ec2:DescribeVpcs", Fault.Kind.STALE, null, 0, null, 100_000, null, null, null, null));
+    faults(
+        new Fault(
+            "ec2:DescribeVpcs", Fault.Kind.STALE, null, 0, null, 100_000, null, null, null, null));
     run.delete();
   }
 

@@ -23,7 +23,9 @@ import java.util.Optional;
  */
 public record PendingRemoval(
     PartOwner owner,
-    Optional<Account> account, Optional<String> denial, Parts parts,
+    Optional<Account> account,
+    Optional<String> denial,
+    Parts parts,
     List<PartState> kept,
     List<String> instances) {
 
@@ -51,7 +53,9 @@ public record PendingRemoval(
       Parts deleted = cluster.withoutKept(object, stored, snapshot);
       return new PendingRemoval(
           PartOwner.of(object, cluster.nameInCloud(object, snapshot)),
-          account, cluster.denial(object, deleted, snapshot), deleted,
+          account,
+          cluster.denial(object, deleted, snapshot),
+          deleted,
           stored.parts().values().stream()
               .filter(part -> deleted.part(part.key()).isEmpty())
               .toList(),
@@ -64,6 +68,11 @@ public record PendingRemoval(
             .map(JsonNode::asText)
             .toList();
     return new PendingRemoval(
-        PartOwner.of(object, snapshot.cluster()), account, Optional.empty(), stored, List.of(), instances);
+        PartOwner.of(object, snapshot.cluster()),
+        account,
+        Optional.empty(),
+        stored,
+        List.of(),
+        instances);
   }
 }

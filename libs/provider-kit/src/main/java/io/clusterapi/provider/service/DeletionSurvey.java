@@ -91,7 +91,8 @@ public final class DeletionSurvey {
   }
 
   public Uni<DeletionPreview> run() {
-    Optional<String> denial = removals.stream().flatMap(removal -> removal.denial().stream()).findFirst();
+    Optional<String> denial =
+        removals.stream().flatMap(removal -> removal.denial().stream()).findFirst();
     if (denial.isPresent()) {
       gaps.add("The cloud could not be listed: " + denial.get());
       return Uni.createFrom().item(assemble(Map.of()));

@@ -1,9 +1,9 @@
 package io.clusterapi.aws.lifecycle;
 
+import io.clusterapi.aws.planning.cleanup.ServiceCleanup;
 import io.clusterapi.aws.planning.AwsIdentity;
 import io.clusterapi.aws.planning.ClusterParts;
 import io.clusterapi.aws.planning.ServerPort;
-import io.clusterapi.aws.planning.ServiceCleanup;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.ControlPlaneDesired;
 import io.clusterapi.loop.plan.ClusterSnapshot;

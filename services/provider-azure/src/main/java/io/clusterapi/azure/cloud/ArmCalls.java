@@ -194,6 +194,11 @@ public final class ArmCalls {
     return pages(account, path(path, type), new ArrayList<>());
   }
 
+  /** The resources in a resource group. */
+  public Uni<List<ObjectNode>> contents(Account account, String group) {
+    return list(account, ArmType.GROUP, group + "/resources");
+  }
+
   /** All pages of a list. The path has its API version. */
   Uni<List<ObjectNode>> readAll(Account account, String path) {
     return pages(account, path, new ArrayList<>());

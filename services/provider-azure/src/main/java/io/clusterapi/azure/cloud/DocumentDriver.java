@@ -1,5 +1,6 @@
 package io.clusterapi.azure.cloud;
 
+import io.clusterapi.azure.cloud.group.GroupContents;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -143,7 +144,7 @@ class DocumentDriver extends ArmDriver {
     if (type != ArmType.GROUP) {
       return super.holdsOthers(attempt, id);
     }
-    return GroupContents.list(calls, attempt.account(), id)
+    return calls.contents( attempt.account(), id)
         .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
         .transform(failure -> lookingAgain(id))
         .map(contents -> contents.stream().anyMatch(resource -> keepsGroup(attempt, resource)))
@@ -159,7 +160,7 @@ class DocumentDriver extends ArmDriver {
     return isOwn(attempt, id)
         .flatMap(
             own ->
-                GroupContents.list(calls, attempt.account(), id)
+                calls.contents( attempt.account(), id)
                     .map(contents -> divide(attempt, id, own, contents)));
   }
 

@@ -1,16 +1,16 @@
 package io.clusterapi.aws.cloud.eks;
 
-import io.clusterapi.provider.driver.CloudResource;
-import io.clusterapi.provider.driver.Collateral;
-import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.aws.cloud.client.AwsCalls;
 import io.clusterapi.aws.cloud.client.AwsFailures;
 import io.clusterapi.aws.cloud.instance.ScalingGroupDriver;
 import io.clusterapi.aws.cloud.instance.ScalingGroupStates;
 import io.clusterapi.aws.planning.NodeGroupParams;
+import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.aws.planning.PoolParams;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
+import io.clusterapi.provider.driver.CloudResource;
+import io.clusterapi.provider.driver.Collateral;
 import io.clusterapi.provider.driver.LimitedCalls;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.part.Account;
@@ -268,7 +268,11 @@ final class NodeGroupDriver extends EksDriver {
   @Override
   public Uni<Collateral> collateral(PartTry attempt, String id) {
     return describe(attempt.account(), attempt.parameters(NodeGroupParams.class), id)
-        .map(found -> groupNames(found).stream().map(name -> new CloudResource(PartKinds.SCALING_GROUP, name, "")).toList())
+        .map(
+            found ->
+                groupNames(found).stream()
+                    .map(name -> new CloudResource(PartKinds.SCALING_GROUP, name, ""))
+                    .toList())
         .map(groups -> Collateral.of(groups, List.of()));
   }
 }

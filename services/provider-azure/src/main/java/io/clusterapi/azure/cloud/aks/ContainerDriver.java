@@ -1,8 +1,8 @@
 package io.clusterapi.azure.cloud.aks;
 
+import io.clusterapi.azure.cloud.group.GroupContents;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.azure.cloud.ArmCalls;
-import io.clusterapi.azure.cloud.GroupContents;
 import io.clusterapi.azure.planning.ArmType;
 import io.clusterapi.provider.driver.Absences;
 import io.clusterapi.provider.driver.CloudException;
@@ -65,7 +65,7 @@ final class ContainerDriver extends EmbeddedDriver {
   }
 
   private Uni<List<String>> listResources(Account account, String group) {
-    return GroupContents.list(calls, account, group)
+    return calls.contents( account, group)
         .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
         .transform(failure -> lookingAgain(group))
         .onItem()

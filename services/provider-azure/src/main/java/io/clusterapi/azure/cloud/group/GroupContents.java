@@ -1,4 +1,4 @@
-package io.clusterapi.azure.cloud;
+package io.clusterapi.azure.cloud.group;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -24,10 +24,6 @@ public final class GroupContents {
 
   private GroupContents() {}
 
-  public static Uni<List<ObjectNode>> list(ArmCalls calls, Account account, String group) {
-    return calls.list(account, ArmType.GROUP, group + "/resources");
-  }
-
   public static CloudResource describe(ObjectNode resource) {
     JsonNode tags = resource.path("tags");
     String detail = "";
@@ -43,7 +39,7 @@ public final class GroupContents {
   }
 
   /** Whether a cloud controller manager or a CSI driver has created it, maybe for this cluster. */
-  static boolean isOfWorkload(ObjectNode resource, String cluster) {
+  public static boolean isOfWorkload(ObjectNode resource, String cluster) {
     JsonNode tags = resource.path("tags");
     return tags.has(CLAIM + "name")
         || tags.has("kubernetes.io-created-for-pv-name")

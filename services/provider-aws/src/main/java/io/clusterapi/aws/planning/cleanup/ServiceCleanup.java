@@ -1,5 +1,7 @@
-package io.clusterapi.aws.planning;
+package io.clusterapi.aws.planning.cleanup;
 
+import io.clusterapi.aws.planning.PartKinds;
+import io.clusterapi.aws.planning.PoolParams;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.infrastructure.aws.CleanupAnnotations;
 import io.clusterapi.provider.part.Parts;

@@ -1,0 +1,2 @@
+/** What a cluster's deletion removes besides its own parts. */
+package io.clusterapi.aws.planning.cleanup;
