@@ -62,6 +62,12 @@ public record Diagnosis(String field, String found, Fix fix, String message) {
         message + " " + path + (inTemplate ? IN_TEMPLATE : "") + rest);
   }
 
+  /** Continues the fix with alternatives, which begin with their own punctuation. */
+  public Diagnosis suggest(String alternatives) {
+    Fix longer = new Fix(fix.text(), fix.path(), fix.rest() + alternatives);
+    return new Diagnosis(field, found, longer, message + alternatives);
+  }
+
   /** Adds what the provider does next. A check does not try again, and omits it. */
   public Diagnosis meanwhile(String activity) {
     return new Diagnosis(field, found, fix, message + "; " + activity);

@@ -182,11 +182,9 @@ public final class VSphereReader implements CloudReader {
     return OptionalRead.orElse(inventory.similarTemplates(account, center, name), List.<String>of())
         .map(
             names ->
-                missing.failure().message()
-                    + Alternatives.describe(". The datacenter has the templates ", names.stream()))
+                missing.failure().diagnosis().suggest(Alternatives.describe(". The datacenter has the templates ", names.stream())))
         .flatMap(
-            message ->
-                Uni.createFrom().failure(VSphereFailures.exception(Category.NOT_YET, message)));
+            diagnosis -> Uni.createFrom().failure(CloudException.of(Category.NOT_YET, diagnosis)));
   }
 
   @Override

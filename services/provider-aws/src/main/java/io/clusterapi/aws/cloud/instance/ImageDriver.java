@@ -126,15 +126,7 @@ public final class ImageDriver extends LookedUpDriver {
         .map(
             found -> {
               if (found.isEmpty()) {
-                throw AwsFailures.exception(
-                    Category.INVALID,
-                    "%s: %s is not offered in %s"
-                        .formatted(
-                            ofBastion(attempt)
-                                ? "spec.bastion.instanceType"
-                                : field(attempt, "instanceType"),
-                            type,
-                            attempt.account().scope()));
+                throw CloudException.of(Category.INVALID, Diagnosis.at(ofBastion(attempt) ? "spec.bastion.instanceType" : field(attempt, "instanceType"), "%s is not offered in %s".formatted(type, attempt.account().scope())));
               }
               return found.get().processorInfo().supportedArchitecturesAsStrings().stream()
                   .filter(cpu -> cpu.equals("x86_64") || cpu.equals("arm64"))

@@ -100,7 +100,7 @@ final class DeprecatedPlaneAdapter implements AksPlaneAdapter<AzureManagedContro
     List<String> services = cluster.getServiceCidrs();
     if (services.size() > 1 || cluster.getPodCidrs().size() > 1) {
       return Optional.of(
-          "spec.clusterNetwork of the Cluster has several ranges for Pods or Services: keep one for each, or use an AzureASOManagedControlPlane");
+          Diagnosis.of("spec.clusterNetwork of the Cluster has several ranges for Pods or Services").fix("keep one for each, or use an AzureASOManagedControlPlane"));
     }
     return Optional.ofNullable(dnsAddress)
         .filter(
