@@ -308,9 +308,9 @@ class FindingsTest {
   @Test
   void aCloudsSilenceHoldsOnlyIfAnotherRunMayEndIt() {
     assertThat(answer(REPLICAS.passed(Subjects.IMAGE, "Found"))).isEqualTo("Passed image: Found");
-    assertThat(answer(REPLICAS.unknown(Subjects.IMAGE, "Slow", Finding.AGAIN)))
+    assertThat(answer(REPLICAS.inconclusive(Subjects.IMAGE, "Slow")))
         .startsWith("Unknown image");
-    assertThat(answer(REPLICAS.unknown(Subjects.PLACEMENT, "Slow", Finding.AGAIN)))
+    assertThat(answer(REPLICAS.inconclusive(Subjects.PLACEMENT, "Slow")))
         .startsWith("Unknown image");
     assertThat(answer(REPLICAS.failed(Subjects.PLACEMENT, "Elsewhere", "Move it")))
         .startsWith("Failed image");

@@ -355,10 +355,7 @@ public final class AwsFailures {
     return new CloudException(new CloudFailure(category, code, message, retryAfter), cause);
   }
 
-  private static CloudException exception(
-      Category category,
-      String code,
-      Diagnosis diagnosis,
+  static CloudException exception(Category category, String code, Diagnosis diagnosis,
       Optional<Duration> retryAfter,
       Throwable cause) {
     return new CloudException(new CloudFailure(category, code, diagnosis, retryAfter), cause);

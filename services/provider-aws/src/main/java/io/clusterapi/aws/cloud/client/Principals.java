@@ -306,7 +306,7 @@ final class Principals {
     return AwsFailures.exception(
         category,
         known.failure().code(),
-        known.failure().message(),
+        known.failure().diagnosis(),
         known.failure().retryAfter(),
         known);
   }
