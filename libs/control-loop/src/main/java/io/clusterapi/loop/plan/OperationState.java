@@ -11,7 +11,8 @@ import java.util.Optional;
  * @param attempt tries so far
  * @param problem why the last try failed
  * @param retryAt when the next try is due
- * @param result JSON answer of the handler, present when {@link Phase#SUCCEEDED}
+ * @param result JSON answer of the handler, present when {@link Phase#SUCCEEDED}; after a failed
+ *     try, the progress that it reported
  */
 public record OperationState(
     OperationIntent intent,
