@@ -102,6 +102,7 @@ private final Kind kind;
     OperationFailure next =
         new OperationFailure(kind, reason, message, retryAfter, throttled, getCause(), source);
     next.progress = progress;
+    next.code = code;
     return next;
   }
 
