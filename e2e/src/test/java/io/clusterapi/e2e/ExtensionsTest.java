@@ -276,7 +276,11 @@ class ExtensionsTest {
   }
 
   private static void awaitHook(TestCluster cluster, String hook) throws InterruptedException {
-    cluster.await(hook, () -> cluster.cluster().orElseThrow().at("/status/conditions").findValues("cause").stream().anyMatch(cause -> cause.path("subject").asText().equals(hook)));
+    cluster.await(
+        hook,
+        () ->
+            cluster.cluster().orElseThrow().at("/status/conditions").findValues("cause").stream()
+                .anyMatch(cause -> cause.path("subject").asText().equals(hook)));
   }
 
   private static void awaitMessage(TestCluster cluster, String text) throws InterruptedException {

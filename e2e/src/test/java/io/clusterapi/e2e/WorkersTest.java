@@ -278,7 +278,9 @@ class WorkersTest {
 
   private void changeDeployment(String spec) {
     ObjectNode patch = ClassCluster.yaml("spec: " + spec);
-    stack.api().patch(TestCluster.CORE, "MachineDeployment", cluster.namespace(), "crew-md-0", patch);
+    stack
+        .api()
+        .patch(TestCluster.CORE, "MachineDeployment", cluster.namespace(), "crew-md-0", patch);
   }
 
   private boolean isUpToDate(String machine) {

@@ -180,7 +180,9 @@ class RepeatedOrdersTest extends CommandTest {
     assertThat(orders()).hasSize(1);
 
     breakControlPlane("Reworded");
- first("KubeadmControlPlane").withObject("/status/conditions/0/cause").put("code", "ControlPlaneLost");
+    first("KubeadmControlPlane")
+        .withObject("/status/conditions/0/cause")
+        .put("code", "ControlPlaneLost");
     call(0, RESTORE);
     assertThat(orders()).hasSize(2);
   }

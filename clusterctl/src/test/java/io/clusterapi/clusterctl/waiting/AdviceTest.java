@@ -75,7 +75,9 @@ class AdviceTest {
   void aControlPlaneWithoutInstancesIsRestoredOnlyIfItsApiServerIsSilent() {
     cluster
         .report(PLANE, "Available", "False", "NotAvailable", 60)
-        .putObject("cause").put("code", "ControlPlaneLost").put("subject", "etcd");
+        .putObject("cause")
+        .put("code", "ControlPlaneLost")
+        .put("subject", "etcd");
     assertThat(cluster.text()).contains("another management plane").doesNotContain(RESTORE);
 
     cluster.report(CLUSTER, "RemoteConnectionProbe", "False", "ProbeFailed", 60);

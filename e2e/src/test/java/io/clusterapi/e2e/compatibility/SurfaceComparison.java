@@ -41,7 +41,8 @@ final class SurfaceComparison {
   /** A policy that allows an action everywhere also allows it on some resources. */
   private static boolean narrowsPermission(String item, JsonNode released) {
     String action = item.split(" ", 2)[0];
-    return action.contains(":") && released.valueStream().anyMatch(one -> one.asText().equals(action));
+    return action.contains(":")
+        && released.valueStream().anyMatch(one -> one.asText().equals(action));
   }
 
   private static boolean isCompatible(String key, JsonNode before, JsonNode after) {

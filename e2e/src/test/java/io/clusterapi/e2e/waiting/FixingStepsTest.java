@@ -144,7 +144,8 @@ class FixingStepsTest {
     find(pool, "AWSMachinePool").withObject("/spec/awsLaunchTemplate").setAll(yaml(OLD_IMAGE));
     find(pool, "AWSMachinePool").withArray("/spec/availabilityZones").add("eu-central-1z");
     pool.objects().forEach(this::apply);
-    advice.edit(Fix.CorrectField, "spec: {availabilityZones: [eu-central-1a]}", Cause.ImageMismatch);
+    advice.edit(
+        Fix.CorrectField, "spec: {availabilityZones: [eu-central-1a]}", Cause.ImageMismatch);
     advice.edit(
         Fix.ChooseImage, "spec: {awsLaunchTemplate: {imageLookupFormat: null}}", Cause.None);
   }
@@ -213,7 +214,11 @@ class FixingStepsTest {
     // The topology does not manage these workers.
     Bundle plain = new Recipe("maas", "variables", "classy", OLD, 1, 1).bundle(List.of());
     apply(find(plain, "KubeadmConfigTemplate"));
-    apply(plain.objects().stream().filter(FixingStepsTest::isWorkerTemplate).findFirst().orElseThrow());
+    apply(
+        plain.objects().stream()
+            .filter(FixingStepsTest::isWorkerTemplate)
+            .findFirst()
+            .orElseThrow());
     String typo = copy("MaasMachineTemplate", "classy-md-0", "typo", "{image: custom/typo}");
     ObjectNode extra = find(plain, "MachineDeployment");
     extra.withObject("/spec/template/spec/infrastructureRef").put("name", typo);

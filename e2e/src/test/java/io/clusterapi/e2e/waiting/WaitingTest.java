@@ -86,7 +86,15 @@ class WaitingTest {
   }
 
   @Test
-  @Follows({Fix.EndFreeze, Fix.ResumePolicy, Fix.IncludeCluster, Fix.Approve, Fix.WaiveFindings, Fix.CorrectGates, Fix.SkipCluster})
+  @Follows({
+    Fix.EndFreeze,
+    Fix.ResumePolicy,
+    Fix.IncludeCluster,
+    Fix.Approve,
+    Fix.WaiveFindings,
+    Fix.CorrectGates,
+    Fix.SkipCluster
+  })
   void eachHoldOfAnUpgradeIsNamedBeforeAndWhileItHolds(FollowedFixes followed) throws Exception {
     cluster = new TestCluster(stack, "held", "demo").apply(1, 1).awaitReady(1, 1);
     advice = new Advice(stack, cluster, followed);
@@ -297,7 +305,8 @@ class WaitingTest {
       told.add(Cause.valueOf(answer.path("cause").asText()));
     }
     assertThat(told).containsOnly(Cause.values());
-    assertThat(Advice.post(stack, "team", "{\"cluster\": \"demo\", \"objects\": [1]}").code()).isEqualTo(400);
+    assertThat(Advice.post(stack, "team", "{\"cluster\": \"demo\", \"objects\": [1]}").code())
+        .isEqualTo(400);
     assertThat(Advice.post(stack, "team", "{\"cluster\": \"a/b\"}").code()).isEqualTo(400);
   }
 
@@ -385,7 +394,8 @@ class WaitingTest {
     await()
         .atMost(NEXT_LOOK.multipliedBy(2))
         .pollInterval(SOON)
-        .untilAsserted(() -> assertThat(advice.ask().findValuesAsText("effect")).contains("Destroy"));
+        .untilAsserted(
+            () -> assertThat(advice.ask().findValuesAsText("effect")).contains("Destroy"));
   }
 
   private String status() {

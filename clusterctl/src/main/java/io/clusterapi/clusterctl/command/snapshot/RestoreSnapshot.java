@@ -1,6 +1,5 @@
 package io.clusterapi.clusterctl.command.snapshot;
 
-import io.clusterapi.model.conditions.ConditionCause;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.Failure;
@@ -13,6 +12,7 @@ import io.clusterapi.clusterctl.progress.Receipts;
 import io.clusterapi.clusterctl.progress.StatusConditions;
 import io.clusterapi.clusterctl.tree.Ages;
 import io.clusterapi.model.Kinds;
+import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.move.MovingObjects;
 import io.clusterapi.model.operations.EtcdSnapshot;
@@ -185,7 +185,9 @@ final class RestoreSnapshot implements Runnable {
     if (problem.isEmpty()) {
       return true;
     }
-    if (ConditionCause.find(StatusConditions.find(controlPlane, "Available"), ConditionCause.Code.ControlPlaneLost).isPresent()) {
+    if (ConditionCause.find(
+            StatusConditions.find(controlPlane, "Available"), ConditionCause.Code.ControlPlaneLost)
+        .isPresent()) {
       return false;
     }
     String since =

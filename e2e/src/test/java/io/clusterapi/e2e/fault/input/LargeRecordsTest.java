@@ -15,14 +15,14 @@ import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.e2e.waiting.Advice;
 import io.clusterapi.e2e.waiting.FollowedFixes;
 import io.clusterapi.e2e.waiting.Follows;
-import io.clusterapi.model.waiting.Cause;
-import io.clusterapi.model.waiting.Fix;
 import io.clusterapi.events.ManifestResult;
 import io.clusterapi.local.Component;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.loop.persistence.StoredResource;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.waiting.Cause;
+import io.clusterapi.model.waiting.Fix;
 import io.clusterapi.schemas.CloudEvents;
 import io.clusterapi.schemas.EventCodec;
 import io.clusterapi.schemas.Topic;
@@ -96,7 +96,8 @@ class LargeRecordsTest {
 
   @Test
   @Follows(Fix.ShortenField)
-  void aStoredObjectThatIsTooLargeSaysSoAndCanBeShrunkAndDeleted(FollowedFixes followed) throws Exception {
+  void aStoredObjectThatIsTooLargeSaysSoAndCanBeShrunkAndDeleted(FollowedFixes followed)
+      throws Exception {
     TestCluster cluster = new TestCluster(stack, "stored", "stored").apply(1, 1).awaitReady(1, 1);
     String path = CLUSTERS.formatted("stored") + "/stored";
 

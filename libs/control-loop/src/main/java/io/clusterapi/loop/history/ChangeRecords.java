@@ -1,7 +1,5 @@
 package io.clusterapi.loop.history;
 
-import io.clusterapi.planning.Note;
-import java.util.Objects;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.events.Act;
 import io.clusterapi.events.ChangeType;
@@ -11,11 +9,13 @@ import io.clusterapi.loop.persistence.MoveReason;
 import io.clusterapi.loop.persistence.StoredResource;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.redaction.FieldRedaction;
+import io.clusterapi.planning.Note;
 import io.clusterapi.schemas.RecordKey;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Makes the history's records from journal entries. */
@@ -70,12 +70,7 @@ public final class ChangeRecords {
             .setActs(
                 entry.acts().stream()
                     .limit(MAX_ACTS)
-                    .map(
-                        act ->
-                            new Act(
-                                act.reason(),
-                                shorten(act.message()),
-                                act.condition()))
+                    .map(act -> new Act(act.reason(), shorten(act.message()), act.condition()))
                     .toList());
     findRequest(entry)
         .ifPresent(by -> change.setUser(shorten(by.user())).setManager(shorten(by.manager())));
@@ -137,7 +132,7 @@ public final class ChangeRecords {
   }
 
   private static Optional<Note.Author> findRequest(JournalEntry entry) {
- return entry.acts().stream().map(JournalEntry.Act::author).filter(Objects::nonNull).findFirst();
+    return entry.acts().stream().map(JournalEntry.Act::author).filter(Objects::nonNull).findFirst();
   }
 
   /** Writes a redacted object, and removes parts from it until it fits. */

@@ -72,11 +72,7 @@ public final class Metas {
   }
 
   public static List<Act> acts(List<JournalEntry.Act> acts) {
-    return acts.stream()
-        .map(
-            act ->
-                new Act(act.reason(), act.message(), act.condition()))
-        .toList();
+    return acts.stream().map(act -> new Act(act.reason(), act.message(), act.condition())).toList();
   }
 
   /** Conditions of an object as events carry them. */

@@ -21,7 +21,7 @@ public final class OperationFailure extends RuntimeException {
   }
 
   private String code = "";
-private final Kind kind;
+  private final Kind kind;
   private final String reason;
   private final transient Optional<Duration> retryAfter;
   private final boolean throttled;

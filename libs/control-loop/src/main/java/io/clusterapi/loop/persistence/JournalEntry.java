@@ -1,11 +1,11 @@
 package io.clusterapi.loop.persistence;
 
-import io.clusterapi.planning.Note;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.clusterapi.model.conditions.LegacyMessages;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.loop.plan.ClusterKey;
+import io.clusterapi.model.conditions.LegacyMessages;
 import io.clusterapi.model.redaction.TextRedaction;
+import io.clusterapi.planning.Note;
 import io.clusterapi.schemas.RecordKey;
 import java.time.Instant;
 import java.util.List;
@@ -64,14 +64,23 @@ public record JournalEntry(
    *
    * @param condition null in the rows of releases up to 0.7, which have only reason and message
    */
-  public record Act(String reason, String message, String condition, @JsonInclude(JsonInclude.Include.NON_NULL) Note.Author author) {
+  public record Act(
+      String reason,
+      String message,
+      String condition,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Note.Author author) {
     public Act {
       message = TextRedaction.redact(message);
       if (condition == null) {
         condition = LegacyMessages.readTurnedCondition(message);
-        author = LegacyMessages.findRequest(reason, message).map(request -> new Note.Author(request.user(), request.manager())).orElse(null);
+        author =
+            LegacyMessages.findRequest(reason, message)
+                .map(request -> new Note.Author(request.user(), request.manager()))
+                .orElse(null);
       } else if (author != null) {
-        author = new Note.Author(TextRedaction.redact(author.user()), TextRedaction.redact(author.manager()));
+        author =
+            new Note.Author(
+                TextRedaction.redact(author.user()), TextRedaction.redact(author.manager()));
       }
     }
 

@@ -235,7 +235,10 @@ final class TransitionJson {
 
   private static List<JournalEntry.Act> acts(List<Note> notes) {
     return notes.stream()
-        .map(note -> new JournalEntry.Act(note.reason().name(), note.message(), note.condition(), note.author()))
+        .map(
+            note ->
+                new JournalEntry.Act(
+                    note.reason().name(), note.message(), note.condition(), note.author()))
         .distinct()
         .toList();
   }

@@ -3,7 +3,6 @@ package io.clusterapi.loop.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.clusterapi.planning.Note;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -15,6 +14,7 @@ import io.clusterapi.loop.persistence.JournalEntry.Change;
 import io.clusterapi.loop.persistence.StoredResource;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.planning.Note;
 import io.clusterapi.schemas.RecordKey;
 import java.io.UncheckedIOException;
 import java.time.Instant;
@@ -113,10 +113,17 @@ class ChangeRecordsTest {
     String row = "{\"reason\":\"Updated\",\"message\":\"%s\"}";
     String request = "by eve with x with by root with kubectl";
 
-    assertThat(Mapper.json().readValue(row.formatted(request), Act.class).author()).isEqualTo(new Note.Author("eve", "x with by root with kubectl"));
-    assertThat(Mapper.json().readValue(row.formatted("Ready: False -> True"), Act.class).condition()).isEqualTo("Ready");
-    for (Act act : List.of(new Act("Updated", request), new Act("Updated", "Reworded", "Ready", new Note.Author("a with b", "c")))) {
-      assertThat(Mapper.json().readValue(Mapper.json().writeValueAsString(act), Act.class)).isEqualTo(act);
+    assertThat(Mapper.json().readValue(row.formatted(request), Act.class).author())
+        .isEqualTo(new Note.Author("eve", "x with by root with kubectl"));
+    assertThat(
+            Mapper.json().readValue(row.formatted("Ready: False -> True"), Act.class).condition())
+        .isEqualTo("Ready");
+    for (Act act :
+        List.of(
+            new Act("Updated", request),
+            new Act("Updated", "Reworded", "Ready", new Note.Author("a with b", "c")))) {
+      assertThat(Mapper.json().readValue(Mapper.json().writeValueAsString(act), Act.class))
+          .isEqualTo(act);
     }
   }
 

@@ -1,6 +1,5 @@
 package io.clusterapi.provider.check;
 
-import io.clusterapi.model.check.Diagnosis;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.ServiceDefinition;
@@ -10,6 +9,7 @@ import io.clusterapi.model.ProviderDescriptor;
 import io.clusterapi.model.ProviderPolicy;
 import io.clusterapi.model.check.CheckReport;
 import io.clusterapi.model.check.CheckRequest;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.check.FieldRef;
 import io.clusterapi.model.check.Finding;
 import io.clusterapi.model.check.MachineGroup;
@@ -214,7 +214,9 @@ public final class ClusterCheck {
   private boolean isRefused(Site site, Parts parts) {
     Optional<Diagnosis> refusal = site.dryRun().refusal().apply(parts);
     refusal.ifPresent(
-        diagnosis -> { boolean ofIdentity = site.group().isEmpty() && diagnosis.field().startsWith("spec.identityRef");
+        diagnosis -> {
+          boolean ofIdentity =
+              site.group().isEmpty() && diagnosis.field().startsWith("spec.identityRef");
           Question question =
               ofIdentity
                   ? site.question(Subjects.CREDENTIALS, "spec.identityRef", CORRECT)

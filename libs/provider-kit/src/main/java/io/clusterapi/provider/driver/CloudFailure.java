@@ -77,10 +77,10 @@ public record CloudFailure(
 
   /** How a failed attempt to create something ends. */
   public OperationFailure asFailure() {
- return classify().withCode(code);
-}
+    return classify().withCode(code);
+  }
 
- private OperationFailure classify() {
+  private OperationFailure classify() {
     return switch (category) {
       case INVALID, ENDED -> OperationFailure.terminal(reason(), text());
       case THROTTLED, QUOTA, NO_CAPACITY, UNAUTHORIZED, CREDENTIALS_REFUSED ->

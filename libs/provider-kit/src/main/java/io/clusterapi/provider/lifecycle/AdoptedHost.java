@@ -1,6 +1,5 @@
 package io.clusterapi.provider.lifecycle;
 
-import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.events.Act;
 import io.clusterapi.events.Owner;
 import io.clusterapi.events.ProvisionMachine;
@@ -11,6 +10,7 @@ import io.clusterapi.loop.plan.HostAdopter.Write;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.move.HostAdoption.Refused;
 import io.clusterapi.model.move.YoungerHost;

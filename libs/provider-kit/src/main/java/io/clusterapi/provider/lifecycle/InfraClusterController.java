@@ -1,6 +1,5 @@
 package io.clusterapi.provider.lifecycle;
 
-import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.ClusterObserved;
 import io.clusterapi.events.DeletionStage;
@@ -12,6 +11,7 @@ import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.DeletionProtection;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.ResourcePlan;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.usage.UsageMarks;
 import io.clusterapi.planning.Note;
 import io.clusterapi.provider.part.Account;

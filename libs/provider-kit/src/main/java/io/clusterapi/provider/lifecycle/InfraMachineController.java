@@ -1,6 +1,5 @@
 package io.clusterapi.provider.lifecycle;
 
-import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.ClusterObserved;
 import io.clusterapi.events.MachineDesired;
@@ -14,6 +13,7 @@ import io.clusterapi.loop.plan.Index;
 import io.clusterapi.loop.plan.InheritedMetadata;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.model.Groups;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.planning.Note;
 import io.clusterapi.provider.boot.BootWatch;
 import io.clusterapi.provider.part.Account;

@@ -1,6 +1,5 @@
 package io.clusterapi.provider.lifecycle;
 
-import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.DeletionStage;
 import io.clusterapi.events.MachineDesired;
@@ -17,6 +16,7 @@ import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.PlanningScope;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.model.Kinds;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.rollout.PoolSettings;
 import io.clusterapi.model.rollout.PoolTerms;
 import io.clusterapi.model.rollout.ReplacingFields;
@@ -284,7 +284,10 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
     Optional<String> refusal =
         new PoolCreation<>(this)
             .findNamesake(object, snapshot)
-            .or(() -> refusal(permitted(scope), context, scope.memory(), snapshot).map(Diagnosis::message));
+            .or(
+                () ->
+                    refusal(permitted(scope), context, scope.memory(), snapshot)
+                        .map(Diagnosis::message));
     if (refusal.isPresent()) {
       return Optional.of(new Obstacle(InfraMachineController.NOT_PERMITTED, refusal.get(), true));
     }
@@ -309,7 +312,9 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
         .or(
             () ->
                 problem(marked, context, plan.parts())
-                    .map(found -> new Obstacle("ScalingFailed", found.message(), true, found.field())))
+                    .map(
+                        found ->
+                            new Obstacle("ScalingFailed", found.message(), true, found.field())))
         .or(() -> findWait(marked, context, plan.parts()))
         .or(
             () ->

@@ -1,10 +1,10 @@
 package io.clusterapi.provider.lifecycle;
 
-import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.ServiceDefinition;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.provider.lifecycle.InfraMachineController.HostContext;
 import io.clusterapi.provider.part.PartOwner;
 import io.clusterapi.provider.part.Parts;

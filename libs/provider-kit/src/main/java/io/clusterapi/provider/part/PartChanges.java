@@ -106,7 +106,8 @@ final class PartChanges {
         return operation
             .problem()
             .filter(problem -> !problem.reason().equals(PartGraph.AWAITING_READS))
-            .map(problem -> part.troubled(problem.reason(), problem.message()).coded(problem.code()))
+            .map(
+                problem -> part.troubled(problem.reason(), problem.message()).coded(problem.code()))
             .orElse(part);
       case SUCCEEDED:
         effects.add(new Effect.Forget(operation.id()));
@@ -117,7 +118,8 @@ final class PartChanges {
         return succeeded(part, Mapper.value(result, PartOutcome.class));
       default:
         effects.add(new Effect.Forget(operation.id()));
-        return failed(part, operation).coded(operation.problem().map(OperationState.Problem::code).orElse(""));
+        return failed(part, operation)
+            .coded(operation.problem().map(OperationState.Problem::code).orElse(""));
     }
   }
 

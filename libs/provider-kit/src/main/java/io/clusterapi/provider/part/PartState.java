@@ -1,7 +1,7 @@
 package io.clusterapi.provider.part;
 
-import io.clusterapi.model.conditions.LegacyMessages;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.clusterapi.model.conditions.LegacyMessages;
 import io.clusterapi.provider.part.PartPhase.Cause;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +55,9 @@ public record PartState(
     long retryAt,
     int failures,
     String reason,
-    String message, @JsonInclude(JsonInclude.Include.NON_NULL) String code, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> removedTags) {
+    String message,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String code,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> removedTags) {
 
   /** Attribute of an absent part: the identifier of the resource that was last seen. */
   private static final String LOST = "lost";
@@ -86,8 +88,47 @@ public record PartState(
   }
 
   /** A state whose problem has no code of the cloud. */
-  public PartState(String key, String kind, PartPhase phase, boolean adopted, String id, Map<String, String> attributes, String parameters, Map<String, String> inputs, String operation, int serial, int incarnation, boolean uncertain, long asOf, long createdAt, long retryAt, int failures, String reason, String message, List<String> removedTags) {
-    this(key, kind, phase, adopted, id, attributes, parameters, inputs, operation, serial, incarnation, uncertain, asOf, createdAt, retryAt, failures, reason, message, null, removedTags);
+  public PartState(
+      String key,
+      String kind,
+      PartPhase phase,
+      boolean adopted,
+      String id,
+      Map<String, String> attributes,
+      String parameters,
+      Map<String, String> inputs,
+      String operation,
+      int serial,
+      int incarnation,
+      boolean uncertain,
+      long asOf,
+      long createdAt,
+      long retryAt,
+      int failures,
+      String reason,
+      String message,
+      List<String> removedTags) {
+    this(
+        key,
+        kind,
+        phase,
+        adopted,
+        id,
+        attributes,
+        parameters,
+        inputs,
+        operation,
+        serial,
+        incarnation,
+        uncertain,
+        asOf,
+        createdAt,
+        retryAt,
+        failures,
+        reason,
+        message,
+        null,
+        removedTags);
   }
 
   /** A part that upstream has made. Unless it is only looked up, its first operation claims it. */
@@ -153,7 +194,8 @@ public record PartState(
 
   /** Whether its problem has this code of the cloud. */
   public boolean failedWith(String wanted) {
-    return message != null && wanted.equals(code == null ? LegacyMessages.readCloudCode(message) : code);
+    return message != null
+        && wanted.equals(code == null ? LegacyMessages.readCloudCode(message) : code);
   }
 
   PartState coded(String given) {

@@ -1,8 +1,8 @@
 package io.clusterapi.provider.part;
 
-import java.util.Objects;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /** Names the changed components; a call of the constructor would be unreadable. */
@@ -23,7 +23,7 @@ final class PartStateBuilder {
   private int failures;
   private String reason;
   private String message;
- private String code;
+  private String code;
   private List<String> removedTags;
 
   PartStateBuilder(PartState old) {
@@ -43,7 +43,7 @@ final class PartStateBuilder {
     failures = old.failures();
     reason = old.reason();
     message = old.message();
- code = old.code();
+    code = old.code();
     removedTags = old.removedTags();
   }
 
@@ -122,15 +122,15 @@ final class PartStateBuilder {
 
   PartStateBuilder problem(String why, String text) {
     code = Objects.equals(text, message) ? code : null;
-reason = why;
+    reason = why;
     message = text;
     return this;
   }
 
- PartStateBuilder code(String given) {
- code = given;
- return this;
-}
+  PartStateBuilder code(String given) {
+    code = given;
+    return this;
+  }
 
   PartState state() {
     return new PartState(
@@ -150,6 +150,9 @@ reason = why;
         createdAt,
         retryAt,
         failures,
-        reason, message, code, removedTags);
+        reason,
+        message,
+        code,
+        removedTags);
   }
 }

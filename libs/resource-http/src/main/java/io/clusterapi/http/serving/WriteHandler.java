@@ -478,6 +478,10 @@ public final class WriteHandler {
   }
 
   static Note note(ApiReason reason, Call call) {
-    return new Note(reason, "by " + call.user() + " with " + call.manager(), "", new Note.Author(call.user(), call.manager()));
+    return new Note(
+        reason,
+        "by " + call.user() + " with " + call.manager(),
+        "",
+        new Note.Author(call.user(), call.manager()));
   }
 }

@@ -1,9 +1,9 @@
 package io.clusterapi.model.waiting;
 
-import io.clusterapi.model.conditions.ConditionCause;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Groups;
+import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.conditions.Reconciling;
 import io.clusterapi.model.usage.UsageMarks;
@@ -85,8 +85,11 @@ record GroupWaits(Facts facts) {
             .about(object)
             .since(Facts.deleted(object));
     return canBeCanceled(object)
-        ? wait.detail("The deletion proceeds as soon as no Machine needs this object, unless the Cluster is" + " protected")
-            .fix(Fix.CancelDeletion,
+        ? wait.detail(
+                "The deletion proceeds as soon as no Machine needs this object, unless the Cluster is"
+                    + " protected")
+            .fix(
+                Fix.CancelDeletion,
                 Facts.kubectl("annotate", object) + " " + UsageMarks.USED_BY + "-")
         : wait.detail("The deletion can no longer be canceled")
             .look("To see what remains", Facts.kubectl("describe", object));
@@ -135,8 +138,7 @@ record GroupWaits(Facts facts) {
                         "The Machine that renews the control plane's certificates cannot start")
                     .about(plane)
                     .because(Reported.of(plane, ROLLING_OUT))
-                    .fix(Fix.CorrectRenewal,
-                        facts.editSourceOf(plane)));
+                    .fix(Fix.CorrectRenewal, facts.editSourceOf(plane)));
   }
 
   Optional<Wait> findFailingAddOns() {
@@ -175,14 +177,14 @@ record GroupWaits(Facts facts) {
   private Optional<Wait> findHoldOfUpgrade(ObjectNode plane) {
     Reported rolling = Reported.of(plane, ROLLING_OUT);
     return rolling
-        .find(ConditionCause.Code.Downgrade).map(ConditionCause::message)
+        .find(ConditionCause.Code.Downgrade)
+        .map(ConditionCause::message)
         .map(
             line ->
                 Wait.of(
                         Cause.Downgrade,
                         "The control plane cannot be downgraded to an older version")
-                    .detail(
-                        line)
+                    .detail(line)
                     .fix(Fix.RestoreVersion, facts.editSourceOf(plane))
                     .look(
                         "To roll back to the snapshot taken before the upgrade, review this plan",
@@ -190,7 +192,8 @@ record GroupWaits(Facts facts) {
         .or(
             () ->
                 rolling
-                    .find(ConditionCause.Code.SnapshotPending).map(ConditionCause::message)
+                    .find(ConditionCause.Code.SnapshotPending)
+                    .map(ConditionCause::message)
                     .map(
                         line ->
                             Wait.of(
@@ -278,8 +281,7 @@ record GroupWaits(Facts facts) {
                                     + " declares a newer version than the control plane")
                             .about(group)
                             .because(Reported.of(group, ROLLING_OUT))
-                            .fix(Fix.LowerVersion,
-                                facts.editSourceOf(group))));
+                            .fix(Fix.LowerVersion, facts.editSourceOf(group))));
   }
 
   /** kubeadm joins only a control plane of its own minor version, so no new Machine is created. */
@@ -334,7 +336,9 @@ record GroupWaits(Facts facts) {
                             .because(activity)
                             .expecting(
                                 isControlPlane(group) ? Promise.CONTROL_PLANE : Promise.WORKERS)
-                            .unattended(activity.reason().equals(activity.type()), Facts.kubectl("describe", group))));
+                            .unattended(
+                                activity.reason().equals(activity.type()),
+                                Facts.kubectl("describe", group))));
   }
 
   private boolean isControlPlane(ObjectNode group) {

@@ -28,8 +28,7 @@ final class ImageWaits {
                 "The image %sof %s has a different Kubernetes version"
                     .formatted(image.map(name -> name + " ").orElse(""), who))
             .about(machine)
-            .fix(
-                Fix.ChooseImage, facts.editSourceOf(machine), declared);
+            .fix(Fix.ChooseImage, facts.editSourceOf(machine), declared);
     Reported fault = Reported.of(machine, Fault.TYPE);
     if (fault.cause() == Cause.ImageMismatch) {
       return Optional.of(wait.because(fault));

@@ -82,10 +82,13 @@ final class LatestProgress {
    * @param holdEnds when holds have ended that leave no trace in a condition
    * @param since when the wait began
    */
-  Optional<Instant> ofCluster(List<? extends JsonNode> objects, List<String> holdEnds, String since) {
+  Optional<Instant> ofCluster(
+      List<? extends JsonNode> objects, List<String> holdEnds, String since) {
     return combine(
         Stream.concat(objects.stream().flatMap(LatestProgress::timesOf), holdEnds.stream()),
-        Stream.concat(objects.stream().flatMap(LatestProgress::milestonesOf), Stream.concat(holdEnds.stream(), Stream.of(since))),
+        Stream.concat(
+            objects.stream().flatMap(LatestProgress::milestonesOf),
+            Stream.concat(holdEnds.stream(), Stream.of(since))),
         machines,
         machines.stream()
             .filter(one -> one.minReadySeconds > 0)

@@ -71,7 +71,8 @@ final class MachineWaits {
     }
     ObjectNode machine = entry.machine;
     // An overdue drain may be skipped, so it needs its own time.
-    Optional<Wait> looping = wait.cause() == Cause.Draining ? Optional.empty() : inLoop(wait, machine);
+    Optional<Wait> looping =
+        wait.cause() == Cause.Draining ? Optional.empty() : inLoop(wait, machine);
     if (looping.isPresent()) {
       return looping.get();
     }

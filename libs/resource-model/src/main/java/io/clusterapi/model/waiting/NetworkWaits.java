@@ -114,9 +114,7 @@ final class NetworkWaits {
       advised =
           advised.look("A Helm chart installs the CNI plugin. To see its state", listReleases());
     } else if (!worksSomewhere) {
-      advised =
-          advised.fix(Fix.InstallCniPlugin,
-              kubectl + " apply -f network-plugin.yaml");
+      advised = advised.fix(Fix.InstallCniPlugin, kubectl + " apply -f network-plugin.yaml");
     }
     return advised.look(
         "If the CNI plugin is installed but does not start, check its Pods",
@@ -124,7 +122,6 @@ final class NetworkWaits {
   }
 
   private static Optional<Reported> findLack(ObjectNode machine) {
-    return Reported.unmet(machine, "NodeReady")
-        .filter(node -> node.message().contains(NO_NETWORK));
+    return Reported.unmet(machine, "NodeReady").filter(node -> node.message().contains(NO_NETWORK));
   }
 }

@@ -59,7 +59,8 @@ record OrderWaits(Facts facts) {
       return Wait.of(Cause.RotationAtRest, "The credential rotation is paused after phase " + phase)
           .detail("The cluster still trusts its old credentials")
           .since(state.since())
-          .fix(Fix.ContinueRotation,
+          .fix(
+              Fix.ContinueRotation,
               rotate + (phase.equals(CredentialRotationSpec.TRUST) ? "switch" : "retire"));
     }
     return Wait.of(Cause.Rotating, "The credential rotation is in phase " + phase)

@@ -44,8 +44,6 @@ final class Pauses {
     }
     Reported paused = Reported.of(object, "Paused");
     return Optional.of(
-        wait.about(object)
-            .since(paused.isTrue() ? paused.since() : "")
-            .fix(fix, resume));
+        wait.about(object).since(paused.isTrue() ? paused.since() : "").fix(fix, resume));
   }
 }

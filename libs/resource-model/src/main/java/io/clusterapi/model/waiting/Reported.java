@@ -1,8 +1,8 @@
 package io.clusterapi.model.waiting;
 
-import io.clusterapi.model.conditions.ConditionCause;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.model.conditions.Conditions;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -12,7 +12,13 @@ import java.util.stream.Stream;
 
 /** One condition of any object, also in a provider's older form. Absent texts are empty. */
 record Reported(
-    String type, String status, String reason, String severity, String message, String since, JsonNode source) {
+    String type,
+    String status,
+    String reason,
+    String severity,
+    String message,
+    String since,
+    JsonNode source) {
   /** Ordinary steps whose cause depends on the object, so that the catalog names none. */
   private static final Set<String> ROUTINE =
       Set.of(
@@ -39,7 +45,8 @@ record Reported(
           "WaitingForKubeconfig");
 
   /** A report that is no stored condition, and so has no cause. */
-  Reported(String type, String status, String reason, String severity, String message, String since) {
+  Reported(
+      String type, String status, String reason, String severity, String message, String since) {
     this(type, status, reason, severity, message, since, MissingNode.getInstance());
   }
 
@@ -67,7 +74,8 @@ record Reported(
         condition.path("reason").asText(""),
         condition.path("severity").asText(""),
         condition.path("message").asText(""),
-        condition.path("lastTransitionTime").asText(""), condition);
+        condition.path("lastTransitionTime").asText(""),
+        condition);
   }
 
   Cause cause() {

@@ -304,7 +304,8 @@ final class RolloutWaits {
         .map(
             any ->
                 approval(held)
-                    .fix(Fix.Approve,
+                    .fix(
+                        Fix.Approve,
                         approve(
                             " --change " + Facts.word(stage.path("changeToApprove").asText()))));
   }

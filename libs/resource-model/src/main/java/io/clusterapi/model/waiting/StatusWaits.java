@@ -67,8 +67,7 @@ record StatusWaits(Facts facts) {
                                     Facts.title(object) + " cannot be sent to the other services")
                                 .about(object)
                                 .because(published)
-                                .fix(Fix.ShortenField,
-                                    Facts.kubectl("edit", object))))
+                                .fix(Fix.ShortenField, Facts.kubectl("edit", object))))
         .findFirst();
   }
 
@@ -83,8 +82,7 @@ record StatusWaits(Facts facts) {
                 Wait.of(Cause.DeclaredValueDiffers, "An edit of the cluster cannot take effect")
                     .about(cluster)
                     .because(difference)
-                    .fix(Fix.RevertField,
-                        Facts.kubectl("edit", cluster)));
+                    .fix(Fix.RevertField, Facts.kubectl("edit", cluster)));
   }
 
   Optional<Wait> findUnavailable() {

@@ -120,13 +120,10 @@ record Trouble(Cause cause, JsonNode object, Reported condition) {
                       look);
           case NoCapacity ->
               Wait.of(cause, "There is no capacity for " + who)
-                  .fix(Fix.ChooseOtherCapacity,
-                      facts.editSourceOf(subject));
+                  .fix(Fix.ChooseOtherCapacity, facts.editSourceOf(subject));
           case RequestRefused ->
               Wait.of(cause, "The provider cannot create " + who + " as specified")
-                  .fix(
-                      chooseCorrection(subject, facts),
-                      facts.editSourceOf(subject));
+                  .fix(chooseCorrection(subject, facts), facts.editSourceOf(subject));
           case BootstrapFailed ->
               adviseOnBootstrap(
                   Wait.of(cause, "The bootstrap of " + who + " has failed"), subject, facts);

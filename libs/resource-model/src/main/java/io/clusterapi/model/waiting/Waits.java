@@ -1,10 +1,10 @@
 package io.clusterapi.model.waiting;
 
-import io.clusterapi.model.conditions.ConditionCause;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.ManagedService;
+import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.model.conditions.Fault;
 import io.clusterapi.model.conditions.Referenced;
 import io.clusterapi.model.operations.CertificateRenewal;
@@ -252,8 +252,7 @@ public final class Waits {
           case TopologyFailed ->
               Optional.of(
                   Wait.of(Cause.TopologyFailed, "ClusterClass " + name + " cannot be applied")
-                      .fix(Fix.CorrectTopology,
-                          Facts.kubectl("edit", cluster)));
+                      .fix(Fix.CorrectTopology, Facts.kubectl("edit", cluster)));
           default -> Optional.empty();
         };
     return wait.map(found -> found.about(cluster).because(topology));
@@ -266,8 +265,7 @@ public final class Waits {
           Wait.of(Cause.UpgradeDeferred, "The upgrade of some workers is deferred")
               .about(cluster)
               .because(topology)
-              .fix(Fix.EndDeferral,
-                  Facts.kubectl("edit", cluster)));
+              .fix(Fix.EndDeferral, Facts.kubectl("edit", cluster)));
     }
     return Optional.of(topology)
         .filter(any -> Set.of("ClusterCreating", "ClusterUpgrading").contains(topology.reason()))
@@ -347,8 +345,7 @@ public final class Waits {
 
   /** Other providers name the steps of a creation as they like. Later, nothing proves a step. */
   private Wait ofCloudStep(ObjectNode object, Reported step) {
-    if (!step.isRoutine()
-        && Reported.of(cluster, "ControlPlaneInitialized").isTrue()) {
+    if (!step.isRoutine() && Reported.of(cluster, "ControlPlaneInitialized").isTrue()) {
       return StatusWaits.unexplained(object, Facts.title(object), step);
     }
     return Wait.of(Cause.CloudAtWork, Facts.title(object) + " waits for the cloud")

@@ -1,9 +1,9 @@
 package io.clusterapi.aws.lifecycle;
 
-import io.clusterapi.aws.planning.cleanup.ServiceCleanup;
 import io.clusterapi.aws.planning.AwsIdentity;
 import io.clusterapi.aws.planning.ClusterParts;
 import io.clusterapi.aws.planning.ServerPort;
+import io.clusterapi.aws.planning.cleanup.ServiceCleanup;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.ControlPlaneDesired;
 import io.clusterapi.loop.plan.ClusterSnapshot;
@@ -121,11 +121,13 @@ public final class AwsClusterController extends InfraClusterController<AWSCluste
 
   @Override
   protected void reportRemoval(AWSCluster object, String waitingFor, ClusterSnapshot snapshot) {
-    new ClusterReporting(object, Parts.NONE, snapshot.now()).removing(waitingFor, !waitingFor.isEmpty());
+    new ClusterReporting(object, Parts.NONE, snapshot.now())
+        .removing(waitingFor, !waitingFor.isEmpty());
   }
 
   @Override
-  protected void reportAwaitedMachines(AWSCluster object, String message, ClusterSnapshot snapshot) {
+  protected void reportAwaitedMachines(
+      AWSCluster object, String message, ClusterSnapshot snapshot) {
     new ClusterReporting(object, Parts.NONE, snapshot.now()).removing(message, false);
   }
 

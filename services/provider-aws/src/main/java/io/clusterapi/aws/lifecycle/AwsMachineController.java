@@ -1,6 +1,5 @@
 package io.clusterapi.aws.lifecycle;
 
-import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.aws.planning.AwsNames;
 import io.clusterapi.aws.planning.EksNetwork;
 import io.clusterapi.aws.planning.ExistingNetwork;
@@ -8,6 +7,7 @@ import io.clusterapi.aws.planning.MachineParts;
 import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.events.MachineDesired;
 import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.core.MachineAddress;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSMachine;
@@ -73,7 +73,8 @@ public final class AwsMachineController
         .or(() -> hiddenFromNodeadm(object, snapshot));
   }
 
-  private static Optional<Diagnosis> hiddenFromNodeadm(AWSMachine object, ClusterSnapshot snapshot) {
+  private static Optional<Diagnosis> hiddenFromNodeadm(
+      AWSMachine object, ClusterSnapshot snapshot) {
     boolean plain =
         object.getSpec().cloudInit != null
             && Boolean.TRUE.equals(object.getSpec().cloudInit.insecureSkipSecretsManager);
@@ -82,7 +83,10 @@ public final class AwsMachineController
         .filter(machine -> !plain && NodeadmAdoption.isNodeadm(machine.getBootstrapRef()))
         .map(
             machine ->
-                Diagnosis.at("spec.cloudInit.insecureSkipSecretsManager", "nodeadm reads only the user data and cannot fetch bootstrap data from a secret").fixInTemplate("set it to true"));
+                Diagnosis.at(
+                        "spec.cloudInit.insecureSkipSecretsManager",
+                        "nodeadm reads only the user data and cannot fetch bootstrap data from a secret")
+                    .fixInTemplate("set it to true"));
   }
 
   @Override

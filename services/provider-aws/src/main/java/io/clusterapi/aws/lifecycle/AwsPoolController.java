@@ -1,6 +1,5 @@
 package io.clusterapi.aws.lifecycle;
 
-import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.aws.planning.AwsNames;
 import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.aws.planning.PoolParams;
@@ -9,6 +8,7 @@ import io.clusterapi.events.Address;
 import io.clusterapi.events.PoolInstance;
 import io.clusterapi.events.PoolInstancesDesired;
 import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSMachinePool;
 import io.clusterapi.model.infrastructure.aws.AWSMachinePoolSpec;

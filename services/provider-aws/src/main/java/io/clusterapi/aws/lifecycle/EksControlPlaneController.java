@@ -1,10 +1,10 @@
 package io.clusterapi.aws.lifecycle;
 
-import io.clusterapi.aws.planning.cleanup.ServiceCleanup;
 import io.clusterapi.aws.planning.EksKinds;
 import io.clusterapi.aws.planning.EksNetwork;
 import io.clusterapi.aws.planning.EksParts;
 import io.clusterapi.aws.planning.EksWorkers;
+import io.clusterapi.aws.planning.cleanup.ServiceCleanup;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Index;

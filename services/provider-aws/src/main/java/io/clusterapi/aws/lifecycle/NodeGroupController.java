@@ -1,6 +1,5 @@
 package io.clusterapi.aws.lifecycle;
 
-import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.aws.planning.AwsNames;
 import io.clusterapi.aws.planning.EksNetwork;
 import io.clusterapi.aws.planning.NodeGroupParams;
@@ -11,6 +10,7 @@ import io.clusterapi.events.PoolInstance;
 import io.clusterapi.events.PoolInstancesDesired;
 import io.clusterapi.events.PoolLaunch;
 import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.core.MachinePoolSpec;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSManagedControlPlane;
@@ -92,7 +92,8 @@ public final class NodeGroupController
       ClusterSnapshot snapshot) {
     if (!(context.cluster() instanceof EksNetwork)) {
       return Optional.of(
-          Diagnosis.of("An AWSManagedMachinePool needs a cluster with an AWSManagedControlPlane").fix("use an AWSMachinePool"));
+          Diagnosis.of("An AWSManagedMachinePool needs a cluster with an AWSManagedControlPlane")
+              .fix("use an AWSMachinePool"));
     }
     return PrincipalUsage.refusal(context.cluster(), snapshot)
         .map(InfraClusterController.Refusal::diagnosis)
@@ -110,7 +111,8 @@ public final class NodeGroupController
       AWSManagedMachinePool pool, PoolContext<AWSCluster> context, Parts parts) {
     return state(parts)
         .map(NodeGroupParams.State::problem)
-        .or(() -> new NodeGroupParts(pool, context).findChangedZones(parts)).map(Diagnosis::of);
+        .or(() -> new NodeGroupParts(pool, context).findChangedZones(parts))
+        .map(Diagnosis::of);
   }
 
   @Override

@@ -1,8 +1,8 @@
 package io.clusterapi.aws.lifecycle;
 
-import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.aws.planning.AwsIdentity;
 import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSClusterControllerIdentity;
 import io.clusterapi.model.infrastructure.aws.AWSClusterRoleIdentity;
@@ -39,7 +39,9 @@ final class PrincipalUsage {
       if (!seen.add(identity)) {
         return refuse(
             "InvalidIdentity",
-            Diagnosis.of("%s gets its credentials from itself".formatted(identity)).fix("correct spec.sourceIdentityRef").about("spec.identityRef"));
+            Diagnosis.of("%s gets its credentials from itself".formatted(identity))
+                .fix("correct spec.sourceIdentityRef")
+                .about("spec.identityRef"));
       }
       Optional<Refusal> refusal = refusal(identity, snapshot);
       if (refusal.isPresent()) {
@@ -66,7 +68,14 @@ final class PrincipalUsage {
       default ->
           refuse(
               "NotSupported",
-              Diagnosis.at("spec.identityRef.kind", "expected %s, %s or %s, found %s".formatted(AwsIdentity.CONTROLLER, AwsIdentity.STATIC, AwsIdentity.ROLE, identity.kind())));
+              Diagnosis.at(
+                  "spec.identityRef.kind",
+                  "expected %s, %s or %s, found %s"
+                      .formatted(
+                          AwsIdentity.CONTROLLER,
+                          AwsIdentity.STATIC,
+                          AwsIdentity.ROLE,
+                          identity.kind())));
     };
   }
 
@@ -74,7 +83,10 @@ final class PrincipalUsage {
     if (!identity.equals(AwsIdentity.OWN)) {
       return refuse(
           "NotSupported",
-          Diagnosis.of("Expected the provider's own identity to be %s, found %s".formatted(AwsIdentity.OWN, identity)).about("spec.identityRef"));
+          Diagnosis.of(
+                  "Expected the provider's own identity to be %s, found %s"
+                      .formatted(AwsIdentity.OWN, identity))
+              .about("spec.identityRef"));
     }
     // As upstream: without an AWSClusterControllerIdentity all namespaces are allowed.
     return snapshot
@@ -103,13 +115,18 @@ final class PrincipalUsage {
         ? Optional.empty()
         : refuse(
             UNAUTHORIZED,
-            Diagnosis.of("%s does not allow the namespace %s".formatted(identity, snapshot.namespace())).fix("add it to spec.allowedNamespaces.list").about("spec.identityRef"));
+            Diagnosis.of(
+                    "%s does not allow the namespace %s".formatted(identity, snapshot.namespace()))
+                .fix("add it to spec.allowedNamespaces.list")
+                .about("spec.identityRef"));
   }
 
   private static Optional<Refusal> missing(AwsIdentity identity) {
     return refuse(
         "PrincipalNotFound",
-        Diagnosis.of("The cluster needs %s to call AWS, but it does not exist".formatted(identity)).fix("create it").about("spec.identityRef"));
+        Diagnosis.of("The cluster needs %s to call AWS, but it does not exist".formatted(identity))
+            .fix("create it")
+            .about("spec.identityRef"));
   }
 
   private static Optional<Refusal> refuse(String reason, Diagnosis diagnosis) {

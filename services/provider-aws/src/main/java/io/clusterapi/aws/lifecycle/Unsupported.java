@@ -1,6 +1,5 @@
 package io.clusterapi.aws.lifecycle;
 
-import io.clusterapi.model.check.Diagnosis;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.aws.planning.Balancer;
 import io.clusterapi.aws.planning.ClusterParts;
@@ -11,6 +10,7 @@ import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.aws.planning.SecurityRules;
 import io.clusterapi.aws.planning.SubnetLayout;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSClusterSpec;
 import io.clusterapi.model.infrastructure.aws.AWSMachine;
@@ -89,7 +89,11 @@ final class Unsupported {
             made ->
                 refuse(
                     AwsConditions.LOAD_BALANCER,
-                    Diagnosis.at("spec.controlPlaneLoadBalancer.loadBalancerType", "the type of the existing load balancer cannot change to %s".formatted(type)).fix("restore the previous value")));
+                    Diagnosis.at(
+                            "spec.controlPlaneLoadBalancer.loadBalancerType",
+                            "the type of the existing load balancer cannot change to %s"
+                                .formatted(type))
+                        .fix("restore the previous value")));
   }
 
   /**
@@ -107,7 +111,10 @@ final class Unsupported {
             || name.equalsIgnoreCase(Balancer.PRIMARY.nameIn(object, cluster))
         ? refuse(
             AwsConditions.LOAD_BALANCER,
-            Diagnosis.at("%s.name".formatted(Balancer.SECONDARY.field()), "the primary load balancer already has the name %s".formatted(name)).fix("remove the secondary one, and add it with another name"))
+            Diagnosis.at(
+                    "%s.name".formatted(Balancer.SECONDARY.field()),
+                    "the primary load balancer already has the name %s".formatted(name))
+                .fix("remove the secondary one, and add it with another name"))
         : Optional.empty();
   }
 
@@ -121,7 +128,10 @@ final class Unsupported {
             which ->
                 refuse(
                     AwsConditions.LOAD_BALANCER,
-                    Diagnosis.at("%s.additionalListeners[%d].port".formatted(which.field(), port), "the Kubernetes API already uses this port").fix("choose another")));
+                    Diagnosis.at(
+                            "%s.additionalListeners[%d].port".formatted(which.field(), port),
+                            "the Kubernetes API already uses this port")
+                        .fix("choose another")));
   }
 
   /** Only AWS knows how many zones the region has. */
@@ -131,7 +141,11 @@ final class Unsupported {
             && new SubnetLayout(cluster, "", parts).subnets().isEmpty()
         ? refuse(
             AwsConditions.SUBNETS,
-            Diagnosis.at("spec.network.vpc.cidrBlock", "%s is too small for the default subnets in this number of zones".formatted(ClusterParts.vpcCidr(cluster))).fix("declare spec.network.subnets"))
+            Diagnosis.at(
+                    "spec.network.vpc.cidrBlock",
+                    "%s is too small for the default subnets in this number of zones"
+                        .formatted(ClusterParts.vpcCidr(cluster)))
+                .fix("declare spec.network.subnets"))
         : Optional.empty();
   }
 
@@ -147,7 +161,10 @@ final class Unsupported {
     if (parts.parts().isEmpty() && (network.subnets == null || network.subnets.isEmpty())) {
       return refuse(
           AwsConditions.SUBNETS,
-          Diagnosis.at("spec.network.subnets", "expected the subnets to use in the existing VPC %s, found none".formatted(network.vpc.id)));
+          Diagnosis.at(
+              "spec.network.subnets",
+              "expected the subnets to use in the existing VPC %s, found none"
+                  .formatted(network.vpc.id)));
     }
     return Optional.empty();
   }
@@ -172,7 +189,10 @@ final class Unsupported {
       if (!same) {
         return refuse(
             AwsConditions.SECURITY_GROUPS,
-            Diagnosis.at("spec.network.securityGroupOverrides.%s".formatted(role), "the machines use %s, which cannot change".formatted(used.id())).fix("restore the previous value"));
+            Diagnosis.at(
+                    "spec.network.securityGroupOverrides.%s".formatted(role),
+                    "the machines use %s, which cannot change".formatted(used.id()))
+                .fix("restore the previous value"));
       }
     }
     return Optional.empty();

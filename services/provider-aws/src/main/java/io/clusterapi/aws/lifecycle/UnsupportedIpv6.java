@@ -1,8 +1,8 @@
 package io.clusterapi.aws.lifecycle;
 
-import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.aws.planning.Ipv6;
 import io.clusterapi.aws.planning.PartKinds;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSClusterSpec;
 import io.clusterapi.model.infrastructure.aws.AWSMachineSpec;
@@ -21,7 +21,11 @@ final class UnsupportedIpv6 {
     if (vpc.isPresent() && vpc.get().attribute(Ipv6.RANGE).isEmpty() == enabled) {
       return Unsupported.refuse(
           AwsConditions.VPC,
-          Diagnosis.at("spec.network.vpc.ipv6", "the cluster was created %s IPv6, and a change is not supported".formatted(enabled ? "without" : "with")).fix(enabled ? "leave it out" : "set it again"));
+          Diagnosis.at(
+                  "spec.network.vpc.ipv6",
+                  "the cluster was created %s IPv6, and a change is not supported"
+                      .formatted(enabled ? "without" : "with"))
+              .fix(enabled ? "leave it out" : "set it again"));
     }
     return Optional.empty();
   }
@@ -29,7 +33,10 @@ final class UnsupportedIpv6 {
   static Optional<Diagnosis> in(AWSMachineSpec machine, AWSClusterSpec cluster) {
     return "enabled".equals(machine.assignPrimaryIPv6) && !Ipv6.isEnabled(cluster)
         ? Optional.of(
-            Diagnosis.at("spec.assignPrimaryIPv6", "enabled is not supported in a cluster without spec.network.vpc.ipv6").fixInTemplate("leave it out"))
+            Diagnosis.at(
+                    "spec.assignPrimaryIPv6",
+                    "enabled is not supported in a cluster without spec.network.vpc.ipv6")
+                .fixInTemplate("leave it out"))
         : Optional.empty();
   }
 }

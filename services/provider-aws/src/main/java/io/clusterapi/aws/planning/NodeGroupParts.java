@@ -1,8 +1,8 @@
 package io.clusterapi.aws.planning;
 
-import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.aws.planning.NodeGroupParams.Release;
 import io.clusterapi.events.PoolInstancesDesired;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSMachinePool;
 import io.clusterapi.model.infrastructure.aws.AWSMachinePoolSpec;
@@ -60,7 +60,9 @@ public final class NodeGroupParts {
   public Optional<Diagnosis> obstacle() {
     if (spec.remoteAccess != null && sshKey().isEmpty()) {
       return Optional.of(
-          Diagnosis.at("spec.remoteAccess.sshKeyName", "expected the name of an SSH key here or in the control plane, found none"));
+          Diagnosis.at(
+              "spec.remoteAccess.sshKeyName",
+              "expected the name of an SSH key here or in the control plane, found none"));
     }
     return hasSubnets() ? Optional.empty() : common.unknownZone();
   }

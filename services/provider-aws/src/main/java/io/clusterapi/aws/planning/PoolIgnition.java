@@ -1,7 +1,7 @@
 package io.clusterapi.aws.planning;
 
-import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.events.PoolLaunch;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.infrastructure.aws.AWSClusterSpec.S3Bucket;
 import io.clusterapi.model.infrastructure.aws.AWSMachinePool;
 import io.clusterapi.model.infrastructure.aws.AWSMachineSpec;
@@ -38,19 +38,28 @@ record PoolIgnition(AWSMachinePool pool, S3Bucket bucket, Parts clusterParts, Po
     if (!usesBucket()) {
       return Optional.empty();
     }
-    
+
     if (bucket == null) {
       return Optional.of(
-          Diagnosis.at("spec.ignition.storageType", "ClusterObjectStore needs a bucket").fix("set spec.s3Bucket of the AWSCluster, or use UnencryptedUserData"));
+          Diagnosis.at("spec.ignition.storageType", "ClusterObjectStore needs a bucket")
+              .fix("set spec.s3Bucket of the AWSCluster, or use UnencryptedUserData"));
     }
     if (BucketParts.urlSeconds(bucket) != null) {
       return Optional.of(
-          Diagnosis.at("spec.ignition.storageType", "ClusterObjectStore cannot use presigned URLs, which would expire in the launch" + " template").fix("replace presignedURLDuration of the AWSCluster with instance profiles, or use" + " UnencryptedUserData"));
+          Diagnosis.at(
+                  "spec.ignition.storageType",
+                  "ClusterObjectStore cannot use presigned URLs, which would expire in the launch"
+                      + " template")
+              .fix(
+                  "replace presignedURLDuration of the AWSCluster with instance profiles, or use"
+                      + " UnencryptedUserData"));
     }
     return BucketParts.nodeFolder(bucket, clusterParts).isPresent()
         ? Optional.empty()
         : Optional.of(
-            Diagnosis.at("spec.ignition.storageType", "ClusterObjectStore is waiting for the bucket").fix("see the condition S3BucketCreated of the AWSCluster"));
+            Diagnosis.at(
+                    "spec.ignition.storageType", "ClusterObjectStore is waiting for the bucket")
+                .fix("see the condition S3BucketCreated of the AWSCluster"));
   }
 
   /** The object of the current revision; empty if the bucket is not used. Needs no obstacle. */

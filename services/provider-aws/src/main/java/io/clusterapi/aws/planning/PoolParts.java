@@ -1,9 +1,9 @@
 package io.clusterapi.aws.planning;
 
-import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.events.PoolInstancesDesired;
 import io.clusterapi.events.PoolLaunch;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSClusterSpec;
 import io.clusterapi.model.infrastructure.aws.AWSMachinePool;
@@ -273,12 +273,19 @@ public final class PoolParts {
         .findFirst()
         .map(
             zone ->
-                (declaresZones() ? Diagnosis.at("spec.availabilityZones", missing.formatted(type, zone)) : Diagnosis.of(missing.formatted(type, zone)).within("spec.failureDomains of the MachinePool")).fix("use a failure domain of the AWSCluster"))
+                (declaresZones()
+                        ? Diagnosis.at("spec.availabilityZones", missing.formatted(type, zone))
+                        : Diagnosis.of(missing.formatted(type, zone))
+                            .within("spec.failureDomains of the MachinePool"))
+                    .fix("use a failure domain of the AWSCluster"))
         .or(
             () ->
                 subnets().isEmpty()
                     ? Optional.of(
-                        Diagnosis.at("spec.availabilityZoneSubnetType", "the cluster has no subnet of type %s".formatted(type)).fix("choose another type"))
+                        Diagnosis.at(
+                                "spec.availabilityZoneSubnetType",
+                                "the cluster has no subnet of type %s".formatted(type))
+                            .fix("choose another type"))
                     : Optional.empty());
   }
 

@@ -1,7 +1,7 @@
 package io.clusterapi.azure.cloud;
 
-import io.clusterapi.azure.cloud.group.GroupContents;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.azure.cloud.group.GroupContents;
 import io.clusterapi.azure.planning.ArmType;
 import io.clusterapi.azure.planning.AzureTags;
 import io.clusterapi.loop.operation.OperationFailure;

@@ -1,9 +1,9 @@
 package io.clusterapi.azure.cloud;
 
-import io.clusterapi.azure.cloud.group.GroupContents;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.azure.cloud.group.GroupContents;
 import io.clusterapi.azure.planning.ArmType;
 import io.clusterapi.azure.planning.AzureTags;
 import io.clusterapi.azure.planning.Params;
@@ -144,7 +144,8 @@ class DocumentDriver extends ArmDriver {
     if (type != ArmType.GROUP) {
       return super.holdsOthers(attempt, id);
     }
-    return calls.contents( attempt.account(), id)
+    return calls
+        .contents(attempt.account(), id)
         .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
         .transform(failure -> lookingAgain(id))
         .map(contents -> contents.stream().anyMatch(resource -> keepsGroup(attempt, resource)))
@@ -160,7 +161,8 @@ class DocumentDriver extends ArmDriver {
     return isOwn(attempt, id)
         .flatMap(
             own ->
-                calls.contents( attempt.account(), id)
+                calls
+                    .contents(attempt.account(), id)
                     .map(contents -> divide(attempt, id, own, contents)));
   }
 

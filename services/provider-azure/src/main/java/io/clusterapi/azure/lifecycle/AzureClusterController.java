@@ -202,11 +202,13 @@ public final class AzureClusterController extends InfraClusterController<AzureCl
 
   @Override
   protected void reportRemoval(AzureCluster object, String waitingFor, ClusterSnapshot snapshot) {
-    new ClusterReporting(object, Parts.NONE, snapshot.now()).removing(waitingFor, !waitingFor.isEmpty());
+    new ClusterReporting(object, Parts.NONE, snapshot.now())
+        .removing(waitingFor, !waitingFor.isEmpty());
   }
 
   @Override
-  protected void reportAwaitedMachines(AzureCluster object, String message, ClusterSnapshot snapshot) {
+  protected void reportAwaitedMachines(
+      AzureCluster object, String message, ClusterSnapshot snapshot) {
     new ClusterReporting(object, Parts.NONE, snapshot.now()).removing(message, false);
   }
 

@@ -1,6 +1,5 @@
 package io.clusterapi.azure.lifecycle;
 
-import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.azure.planning.ArmType;
 import io.clusterapi.azure.planning.AzureNames;
 import io.clusterapi.azure.planning.MachineParts;
@@ -10,6 +9,7 @@ import io.clusterapi.azure.planning.PowerState;
 import io.clusterapi.azure.planning.WindowsHosts;
 import io.clusterapi.events.MachineObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.core.MachineAddress;
 import io.clusterapi.model.infrastructure.azure.AzureCluster;
 import io.clusterapi.model.infrastructure.azure.AzureMachine;
@@ -65,7 +65,8 @@ public final class AzureMachineController
     int level = AzureFeatures.WINDOWS.level();
     if (WindowsHosts.isWindows(object.getSpec()) && snapshot.featureLevel() < level) {
       return Optional.of(
-          Diagnosis.at("spec.osDisk.osType", "Windows needs feature level %d".formatted(level)).fix("finish the upgrade of the management plane"));
+          Diagnosis.at("spec.osDisk.osType", "Windows needs feature level %d".formatted(level))
+              .fix("finish the upgrade of the management plane"));
     }
     return Identities.refusal(cluster, snapshot).map(Refusal::diagnosis);
   }

@@ -1,7 +1,5 @@
 package io.clusterapi.azure.lifecycle;
 
-import io.clusterapi.model.check.Diagnosis;
-import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.azure.planning.PoolParts;
 import io.clusterapi.azure.planning.ScaleSet;
 import io.clusterapi.azure.planning.ScaleSet.Member;
@@ -9,6 +7,8 @@ import io.clusterapi.events.Address;
 import io.clusterapi.events.PoolInstance;
 import io.clusterapi.events.PoolInstancesDesired;
 import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.model.check.Diagnosis;
+import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.model.infrastructure.azure.AzureCluster;
 import io.clusterapi.model.infrastructure.azure.AzureClusterIdentity;
 import io.clusterapi.model.infrastructure.azure.AzureMachinePool;
@@ -99,7 +99,8 @@ public final class AzurePoolController extends InfraPoolController<AzureMachineP
                     .map(
                         member ->
                             "Azure could not start instance %s; delete its Machine to try again: %s"
-                                .formatted(member.number(), member.failure())).map(Diagnosis::of));
+                                .formatted(member.number(), member.failure()))
+                    .map(Diagnosis::of));
   }
 
   @Override
@@ -193,8 +194,12 @@ public final class AzurePoolController extends InfraPoolController<AzureMachineP
                 found.reason(),
                 found.message()),
         () -> conditions.isTrue(RUNNING));
-    obstacle.filter(found -> !found.field().isEmpty()).ifPresent(found -> conditions.addCause(RUNNING, ConditionCause.Code.FieldRejected, found.field()));
-status.conditions = conditions.summarize(List.of(RUNNING)).list();
+    obstacle
+        .filter(found -> !found.field().isEmpty())
+        .ifPresent(
+            found ->
+                conditions.addCause(RUNNING, ConditionCause.Code.FieldRejected, found.field()));
+    status.conditions = conditions.summarize(List.of(RUNNING)).list();
   }
 
   private static InstanceStatus status(Member member, Parts parts) {

@@ -1,8 +1,8 @@
 package io.clusterapi.azure.lifecycle;
 
-import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.LabelSelectors;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.infrastructure.azure.AzureCluster;
 import io.clusterapi.model.infrastructure.azure.AzureClusterIdentity;
 import io.clusterapi.model.infrastructure.azure.AzureClusterIdentitySpec.AllowedNamespaces;
@@ -44,7 +44,8 @@ public final class Identities {
     ObjectReference reference = reference(cluster);
     if (reference == null || reference.name == null) {
       return refuse(
-          Unsupported.REASON, Diagnosis.at("spec.identityRef", "expected an AzureClusterIdentity, found none"));
+          Unsupported.REASON,
+          Diagnosis.at("spec.identityRef", "expected an AzureClusterIdentity, found none"));
     }
     if (isForeign(cluster)) {
       return findDenial(cluster, snapshot).flatMap(found -> refuse(NOT_ALLOWED, found));
@@ -53,14 +54,20 @@ public final class Identities {
     if (identity.isEmpty()) {
       return refuse(
           "CredentialsNotFound",
-          Diagnosis.of("AzureClusterIdentity %s does not exist".formatted(reference.name)).fix("apply it").about("spec.identityRef"));
+          Diagnosis.of("AzureClusterIdentity %s does not exist".formatted(reference.name))
+              .fix("apply it")
+              .about("spec.identityRef"));
     }
     AllowedNamespaces allowed = identity.get().getSpec().allowedNamespaces;
     return allowed != null && NamespacePermission.permits(allowed.list, allowed.selector, snapshot)
         ? Optional.empty()
         : refuse(
             NOT_ALLOWED,
-            Diagnosis.of("AzureClusterIdentity %s does not allow the namespace %s".formatted(reference.name, snapshot.namespace())).fix("add it to spec.allowedNamespaces.list").about("spec.identityRef"));
+            Diagnosis.of(
+                    "AzureClusterIdentity %s does not allow the namespace %s"
+                        .formatted(reference.name, snapshot.namespace()))
+                .fix("add it to spec.allowedNamespaces.list")
+                .about("spec.identityRef"));
   }
 
   /**
@@ -68,16 +75,21 @@ public final class Identities {
    * does not tell whether the other namespace has that identity.
    */
   public static Optional<String> denial(HasMetadata cluster, ClusterSnapshot snapshot) {
- return findDenial(cluster, snapshot).map(Diagnosis::message);
-}
+    return findDenial(cluster, snapshot).map(Diagnosis::message);
+  }
 
- private static Optional<Diagnosis> findDenial(HasMetadata cluster, ClusterSnapshot snapshot) {
+  private static Optional<Diagnosis> findDenial(HasMetadata cluster, ClusterSnapshot snapshot) {
     if (!isForeign(cluster)) {
       return Optional.empty();
     }
     if (snapshot.featureLevel() < AzureFeatures.LENT_IDENTITIES.level()) {
       return Optional.of(
-          Diagnosis.at("spec.identityRef.namespace", "%s needs feature level %d".formatted(AzureFeatures.LENT_IDENTITIES, AzureFeatures.LENT_IDENTITIES.level())).fix("finish the upgrade of the management plane"));
+          Diagnosis.at(
+                  "spec.identityRef.namespace",
+                  "%s needs feature level %d"
+                      .formatted(
+                          AzureFeatures.LENT_IDENTITIES, AzureFeatures.LENT_IDENTITIES.level()))
+              .fix("finish the upgrade of the management plane"));
     }
     boolean consents =
         find(cluster, snapshot)
@@ -90,7 +102,15 @@ public final class Identities {
     return consents
         ? Optional.empty()
         : Optional.of(
-            Diagnosis.of("AzureClusterIdentity %s is missing or does not allow the namespace %s".formatted(path(cluster), snapshot.namespace())).fix(("correct spec.identityRef, or have the namespace added to its" + " spec.allowedNamespaces.list. An empty spec.allowedNamespaces also needs the" + " annotation %s=true").formatted(AzureClusterIdentity.ALL_NAMESPACES)).about("spec.identityRef"));
+            Diagnosis.of(
+                    "AzureClusterIdentity %s is missing or does not allow the namespace %s"
+                        .formatted(path(cluster), snapshot.namespace()))
+                .fix(
+                    ("correct spec.identityRef, or have the namespace added to its"
+                            + " spec.allowedNamespaces.list. An empty spec.allowedNamespaces also needs the"
+                            + " annotation %s=true")
+                        .formatted(AzureClusterIdentity.ALL_NAMESPACES))
+                .about("spec.identityRef"));
   }
 
   /** Whether the cluster's namespace may learn a credential of the identity. */

@@ -1,8 +1,8 @@
 package io.clusterapi.azure.lifecycle;
 
-import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.azure.planning.WindowsHosts;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.infrastructure.azure.AzureClusterSpec;
 import io.clusterapi.model.infrastructure.azure.AzureMachine;
 import io.clusterapi.model.infrastructure.azure.AzureMachineSpec;
@@ -37,23 +37,29 @@ final class Unsupported {
     }
     return controlPlane
         ? Optional.of(
-            Diagnosis.at("spec.osDisk.osType", "Windows is not supported for a control plane").fixInTemplate("use Linux"))
+            Diagnosis.at("spec.osDisk.osType", "Windows is not supported for a control plane")
+                .fixInTemplate("use Linux"))
         : first(WindowsRules.refusals(Mapper.toTree(machine), "", "spec"));
   }
 
   private static Optional<Diagnosis> missing(AzureClusterSpec spec) {
     if (spec == null || empty(spec.subscriptionID)) {
       return Optional.of(
-          Diagnosis.at("spec.subscriptionID", "expected the ID of an Azure subscription, found none"));
+          Diagnosis.at(
+              "spec.subscriptionID", "expected the ID of an Azure subscription, found none"));
     }
     if (empty(spec.location)) {
       return Optional.of(
-          Diagnosis.at("spec.location", "expected an Azure region, for example westeurope, found none"));
+          Diagnosis.at(
+              "spec.location", "expected an Azure region, for example westeurope, found none"));
     }
     NetworkSpec network = spec.networkSpec;
     if (network == null || network.apiServerLB == null || network.subnets == null) {
       return Optional.of(
-          Diagnosis.at("spec.networkSpec", "expected subnets and an API server load balancer, found none").fix("apply the object again to fill in the defaults"));
+          Diagnosis.at(
+                  "spec.networkSpec",
+                  "expected subnets and an API server load balancer, found none")
+              .fix("apply the object again to fill in the defaults"));
     }
     return network.subnets.stream()
         .filter(
@@ -64,7 +70,10 @@ final class Unsupported {
         .findFirst()
         .map(
             subnet ->
-                Diagnosis.at("spec.networkSpec.subnets", "expected an IPv4 range in cidrBlocks of %s, found none".formatted(subnet.name)));
+                Diagnosis.at(
+                    "spec.networkSpec.subnets",
+                    "expected an IPv4 range in cidrBlocks of %s, found none"
+                        .formatted(subnet.name)));
   }
 
   private static Optional<Diagnosis> first(List<FieldError> refusals) {

@@ -1,12 +1,12 @@
 package io.clusterapi.azure.planning;
 
-import io.clusterapi.model.check.Diagnosis;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.events.PoolInstancesDesired;
 import io.clusterapi.events.PoolLaunch;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.infrastructure.azure.AzureCluster;
 import io.clusterapi.model.infrastructure.azure.AzureMachinePool;
 import io.clusterapi.model.infrastructure.azure.AzureMachinePoolSpec;
@@ -133,13 +133,19 @@ public final class PoolParts {
   public Optional<Diagnosis> misplacement(Parts known) {
     if (!spec.location.replace(" ", "").equalsIgnoreCase(place.location())) {
       return Optional.of(
-          Diagnosis.at("spec.location", "expected %s, the region of the AzureCluster, found %s".formatted(place.location(), spec.location)));
+          Diagnosis.at(
+              "spec.location",
+              "expected %s, the region of the AzureCluster, found %s"
+                  .formatted(place.location(), spec.location)));
     }
     for (NetworkInterface wanted : interfaces()) {
       String subnet = subnet(wanted);
       if (place.subnets().stream().noneMatch(declared -> subnet.equals(declared.name))) {
         return Optional.of(
-            Diagnosis.at("spec.template.networkInterfaces", "the AzureCluster has no subnet \"%s\"".formatted(subnet)).fix("add it there"));
+            Diagnosis.at(
+                    "spec.template.networkInterfaces",
+                    "the AzureCluster has no subnet \"%s\"".formatted(subnet))
+                .fix("add it there"));
       }
     }
     return ScaleSet.State.of(known)
@@ -147,7 +153,11 @@ public final class PoolParts {
         .filter(zones -> !zones.equals(zones()))
         .map(
             zones ->
-                Diagnosis.of(("spec.failureDomains of the MachinePool: the scale set's zones %s cannot be" + " changed, found %s").formatted(zones, zones())).fix("set them back, or create another pool"));
+                Diagnosis.of(
+                        ("spec.failureDomains of the MachinePool: the scale set's zones %s cannot be"
+                                + " changed, found %s")
+                            .formatted(zones, zones()))
+                    .fix("set them back, or create another pool"));
   }
 
   private List<String> zones() {

@@ -1,7 +1,7 @@
 package io.clusterapi.azure.lifecycle;
 
-import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.azure.AzureService;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.infrastructure.azure.AzureCluster;
 import io.clusterapi.model.infrastructure.azure.AzureMachine;
 import io.clusterapi.model.infrastructure.azure.AzureMachinePool;

@@ -1,11 +1,11 @@
 package io.clusterapi.docker.lifecycle;
 
-import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.docker.planning.DockerNames;
 import io.clusterapi.docker.planning.MachineParts;
 import io.clusterapi.docker.planning.Params;
 import io.clusterapi.docker.planning.PartKinds;
 import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.MachineAddress;
 import io.clusterapi.model.infrastructure.docker.DevCluster;
@@ -74,7 +74,12 @@ public final class DevMachineController
     return findForbidden(MachineParts.mounts(object), allowedMounts)
         .map(
             path ->
-                Diagnosis.at("spec.backend.docker.extraMounts", "the host path %s is not allowed".formatted(path)).fixInTemplate("remove it", ", or ask the operator to add it to capi.docker.allowed-mounts"));
+                Diagnosis.at(
+                        "spec.backend.docker.extraMounts",
+                        "the host path %s is not allowed".formatted(path))
+                    .fixInTemplate(
+                        "remove it",
+                        ", or ask the operator to add it to capi.docker.allowed-mounts"));
   }
 
   @Override

@@ -1,6 +1,5 @@
 package io.clusterapi.docker.lifecycle;
 
-import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.docker.planning.DockerNames;
 import io.clusterapi.docker.planning.PoolMember;
 import io.clusterapi.docker.planning.PoolParts;
@@ -8,6 +7,7 @@ import io.clusterapi.events.Address;
 import io.clusterapi.events.PoolInstance;
 import io.clusterapi.events.PoolInstancesDesired;
 import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.infrastructure.docker.DevCluster;
 import io.clusterapi.model.infrastructure.docker.DevMachinePool;
@@ -76,7 +76,10 @@ public final class DevPoolController extends InfraPoolController<DevMachinePool,
     return DevMachineController.findForbidden(PoolParts.mounts(pool), allowedMounts)
         .map(
             path ->
-                Diagnosis.at("spec.backend.docker.extraMounts", "the host path %s is not allowed".formatted(path)).fix("remove it, or ask the operator to add it to capi.docker.allowed-mounts"));
+                Diagnosis.at(
+                        "spec.backend.docker.extraMounts",
+                        "the host path %s is not allowed".formatted(path))
+                    .fix("remove it, or ask the operator to add it to capi.docker.allowed-mounts"));
   }
 
   @Override

@@ -1,7 +1,7 @@
 package io.clusterapi.docker.lifecycle;
 
-import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.infrastructure.docker.DevClusterSpec;
 import io.clusterapi.model.infrastructure.docker.DevMachineSpec;
 import io.clusterapi.model.infrastructure.docker.descriptor.DevRefusals;

@@ -193,11 +193,13 @@ public final class MaasClusterController extends InfraClusterController<MaasClus
   }
 
   @Override
-  protected void reportAwaitedMachines(MaasCluster object, String message, ClusterSnapshot snapshot) {
+  protected void reportAwaitedMachines(
+      MaasCluster object, String message, ClusterSnapshot snapshot) {
     reportDeletion(object, message, true, snapshot);
   }
 
-  private void reportDeletion(MaasCluster object, String waitingFor, boolean plain, ClusterSnapshot snapshot) {
+  private void reportDeletion(
+      MaasCluster object, String waitingFor, boolean plain, ClusterSnapshot snapshot) {
     MaasClusterStatus status = status(object);
     status.conditions =
         new MaasConditions(status.conditions, object, snapshot.now())

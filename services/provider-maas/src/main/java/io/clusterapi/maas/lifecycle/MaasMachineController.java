@@ -1,11 +1,11 @@
 package io.clusterapi.maas.lifecycle;
 
-import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.maas.planning.ClusterParts;
 import io.clusterapi.maas.planning.MaasNames;
 import io.clusterapi.maas.planning.MachineParts;
 import io.clusterapi.maas.planning.PartKinds;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.core.MachineAddress;
 import io.clusterapi.model.infrastructure.maas.MaasCluster;
 import io.clusterapi.model.infrastructure.maas.MaasMachine;

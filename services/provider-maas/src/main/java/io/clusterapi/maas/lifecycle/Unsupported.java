@@ -1,7 +1,7 @@
 package io.clusterapi.maas.lifecycle;
 
-import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.infrastructure.maas.MaasCluster;
 import io.clusterapi.model.infrastructure.maas.MaasMachineSpec;
 import io.clusterapi.model.infrastructure.maas.descriptor.MaasRefusals;

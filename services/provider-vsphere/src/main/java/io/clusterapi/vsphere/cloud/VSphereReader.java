@@ -14,7 +14,6 @@ import io.clusterapi.provider.part.Account;
 import io.clusterapi.vsphere.cloud.client.ManagedObject;
 import io.clusterapi.vsphere.cloud.client.Properties;
 import io.clusterapi.vsphere.cloud.client.VSphereCalls;
-import io.clusterapi.vsphere.cloud.client.VSphereFailures;
 import io.clusterapi.vsphere.cloud.inventory.Finder;
 import io.clusterapi.vsphere.cloud.inventory.Inventory;
 import io.clusterapi.vsphere.cloud.inventory.InventoryKind;
@@ -182,7 +181,12 @@ public final class VSphereReader implements CloudReader {
     return OptionalRead.orElse(inventory.similarTemplates(account, center, name), List.<String>of())
         .map(
             names ->
-                missing.failure().diagnosis().suggest(Alternatives.describe(". The datacenter has the templates ", names.stream())))
+                missing
+                    .failure()
+                    .diagnosis()
+                    .suggest(
+                        Alternatives.describe(
+                            ". The datacenter has the templates ", names.stream())))
         .flatMap(
             diagnosis -> Uni.createFrom().failure(CloudException.of(Category.NOT_YET, diagnosis)));
   }

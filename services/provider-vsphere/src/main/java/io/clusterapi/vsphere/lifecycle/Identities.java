@@ -1,7 +1,7 @@
 package io.clusterapi.vsphere.lifecycle;
 
-import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.infrastructure.vsphere.VSphereCluster;
 import io.clusterapi.model.infrastructure.vsphere.VSphereClusterIdentity;
 import io.clusterapi.model.infrastructure.vsphere.VSphereIdentityReference;
@@ -59,12 +59,20 @@ final class Identities {
         snapshot.clusterScoped(VSphereClusterIdentity.class, reference.name);
     if (identity.isEmpty()) {
       return refuse(
-          Diagnosis.at("spec.identityRef", "VSphereClusterIdentity %s does not exist".formatted(reference.name)).fix("create it"));
+          Diagnosis.at(
+                  "spec.identityRef",
+                  "VSphereClusterIdentity %s does not exist".formatted(reference.name))
+              .fix("create it"));
     }
     var allowed = identity.get().getSpec().allowedNamespaces;
     if (allowed == null || !NamespacePermission.permits(null, allowed.selector, snapshot)) {
       return refuse(
-          Diagnosis.of("VSphereClusterIdentity %s does not allow the namespace %s".formatted(reference.name, snapshot.namespace())).fix("ask its owner to change spec.allowedNamespaces.selector to match that namespace").about("spec.identityRef"));
+          Diagnosis.of(
+                  "VSphereClusterIdentity %s does not allow the namespace %s"
+                      .formatted(reference.name, snapshot.namespace()))
+              .fix(
+                  "ask its owner to change spec.allowedNamespaces.selector to match that namespace")
+              .about("spec.identityRef"));
     }
     return Optional.empty();
   }

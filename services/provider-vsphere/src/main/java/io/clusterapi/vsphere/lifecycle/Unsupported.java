@@ -1,12 +1,11 @@
 package io.clusterapi.vsphere.lifecycle;
 
-import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.infrastructure.vsphere.VSphereCluster;
 import io.clusterapi.model.infrastructure.vsphere.VSphereClusterSpec;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachineSpec;
 import io.clusterapi.model.infrastructure.vsphere.descriptor.VSphereRefusals;
-import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.provider.lifecycle.InfraClusterController.Refusal;
 import io.clusterapi.vsphere.planning.PoolAddresses;
 import java.util.Optional;
@@ -52,7 +51,10 @@ final class Unsupported {
           && !PoolAddresses.areUsedBy(device)
           && !Boolean.TRUE.equals(device.skipIPAllocation)) {
         return Optional.of(
-            Diagnosis.of("spec.network.devices[%d] has no source of IP addresses".formatted(i)).fixInTemplate("set dhcp4, dhcp6, addressesFromPools or skipIPAllocation", ", or ipAddrs on this VSphereMachine"));
+            Diagnosis.of("spec.network.devices[%d] has no source of IP addresses".formatted(i))
+                .fixInTemplate(
+                    "set dhcp4, dhcp6, addressesFromPools or skipIPAllocation",
+                    ", or ipAddrs on this VSphereMachine"));
       }
     }
     return Optional.empty();

@@ -1,9 +1,9 @@
 package io.clusterapi.vsphere.lifecycle;
 
-import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Index;
 import io.clusterapi.loop.plan.ResourcePlan;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.core.DeprecatedFailure;
 import io.clusterapi.model.core.FailureDomain;
 import io.clusterapi.model.core.V1Beta1Condition;
@@ -103,16 +103,18 @@ public final class VSphereMachineController
     List<FailureDomain> domains = cluster.getStatus().failureDomains;
     if (domains == null || domains.stream().noneMatch(domain -> zone.equals(domain.name))) {
       return Optional.of(
-          Diagnosis.of(("Failure domain %s does not belong to cluster %s: expected a VSphereDeploymentZone of"
-                      + " that name")
-                  .formatted(zone, snapshot.cluster())
-              + " that is ready and that spec.failureDomainSelector of the VSphereCluster selects"));
+          Diagnosis.of(
+              ("Failure domain %s does not belong to cluster %s: expected a VSphereDeploymentZone of"
+                          + " that name")
+                      .formatted(zone, snapshot.cluster())
+                  + " that is ready and that spec.failureDomainSelector of the VSphereCluster selects"));
     }
     return Optional.empty();
   }
 
   @Override
-  protected Optional<Diagnosis> conflict(VSphereMachine object, HostContext<VSphereCluster> context) {
+  protected Optional<Diagnosis> conflict(
+      VSphereMachine object, HostContext<VSphereCluster> context) {
     return new ZoneFit(object.getSpec(), context).conflict();
   }
 

@@ -1,7 +1,7 @@
 package io.clusterapi.vsphere.lifecycle;
 
-import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.infrastructure.vsphere.VSphereCluster;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachineSpec;
 import io.clusterapi.provider.lifecycle.HostPlacement;

@@ -32,7 +32,8 @@ public final class Complaints {
   public static Finding failed(Question question, Site site, Diagnosis diagnosis) {
     FieldRef field = question.field();
     // The identity is a field of the cluster, even if a machine's check meets its problem.
-    boolean ofCluster = site.group().isPresent() && diagnosis.field().startsWith("spec.identityRef");
+    boolean ofCluster =
+        site.group().isPresent() && diagnosis.field().startsWith("spec.identityRef");
     if (!diagnosis.field().isEmpty() && !ofCluster) {
       FieldRef own = site.field(diagnosis.field());
       if (question.subject().equals(Subjects.IMAGE) && own.path().endsWith("instanceType")) {
@@ -41,7 +42,10 @@ public final class Complaints {
       field = field.path().replaceAll("\\[\\d+]", "[]").equals(own.path()) ? field : own;
     }
     String fix = diagnosis.describeFix(path -> site.field(path).path());
-    return field.failed(question.subject(), capitalize(diagnosis.found()), fix.isEmpty() ? question.remedy() : capitalize(fix));
+    return field.failed(
+        question.subject(),
+        capitalize(diagnosis.found()),
+        fix.isEmpty() ? question.remedy() : capitalize(fix));
   }
 
   /**

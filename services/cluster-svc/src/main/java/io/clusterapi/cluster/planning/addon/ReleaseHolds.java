@@ -83,8 +83,7 @@ record ReleaseHolds(ReleaseScope scope, Cluster cluster, ChartView chart, Releas
                     .findPossibleSuccessor()
                     .map(
                         next ->
-                            "HelmChartProxy %s may be meant to replace it"
-                                .formatted(next.name())));
+                            "HelmChartProxy %s may be meant to replace it".formatted(next.name())));
   }
 
   private Optional<String> askGuard(ChartView owner) {

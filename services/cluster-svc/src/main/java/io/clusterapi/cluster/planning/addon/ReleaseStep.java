@@ -283,7 +283,8 @@ final class ReleaseStep {
       memory.attempt = ChildNames.suffix(16, scope.uid(), "handover");
     }
     Optional<ChartView> heir = claims.findHeir();
-    heir.or(claims::findPossibleSuccessor).ifPresent(next -> memory.possibleSuccessor = next.name());
+    heir.or(claims::findPossibleSuccessor)
+        .ifPresent(next -> memory.possibleSuccessor = next.name());
     if (heir.isPresent()) {
       awaitHeir(cause, heir.get());
     } else {

@@ -308,8 +308,7 @@ class FindingsTest {
   @Test
   void aCloudsSilenceHoldsOnlyIfAnotherRunMayEndIt() {
     assertThat(answer(REPLICAS.passed(Subjects.IMAGE, "Found"))).isEqualTo("Passed image: Found");
-    assertThat(answer(REPLICAS.inconclusive(Subjects.IMAGE, "Slow")))
-        .startsWith("Unknown image");
+    assertThat(answer(REPLICAS.inconclusive(Subjects.IMAGE, "Slow"))).startsWith("Unknown image");
     assertThat(answer(REPLICAS.inconclusive(Subjects.PLACEMENT, "Slow")))
         .startsWith("Unknown image");
     assertThat(answer(REPLICAS.failed(Subjects.PLACEMENT, "Elsewhere", "Move it")))

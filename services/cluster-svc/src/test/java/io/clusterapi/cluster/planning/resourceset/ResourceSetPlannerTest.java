@@ -161,7 +161,11 @@ class ResourceSetPlannerTest {
     assertThat(reason()).isEqualTo("InternalError");
     assertThat(problem())
         .isEqualTo("Cluster c1: ConfigMap calico does not exist in the namespace of the Cluster");
-assertThat(Conditions.get(set().getStatus().conditions, "ResourcesApplied").orElseThrow().getAdditionalProperties()).containsEntry("cause", Map.of("code", "ClusterFailed", "subject", "c1"));
+    assertThat(
+            Conditions.get(set().getStatus().conditions, "ResourcesApplied")
+                .orElseThrow()
+                .getAdditionalProperties())
+        .containsEntry("cause", Map.of("code", "ClusterFailed", "subject", "c1"));
     assertThat(applied("calico")).isFalse();
     world.source("ConfigMap", "calico", "digest-1", "");
     Reconciliation result = world.reconcile();

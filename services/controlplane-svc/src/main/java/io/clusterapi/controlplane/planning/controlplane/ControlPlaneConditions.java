@@ -1,7 +1,5 @@
 package io.clusterapi.controlplane.planning.controlplane;
 
-import io.clusterapi.model.KubeletVersions;
-import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.controlplane.pki.ClusterSecrets;
 import io.clusterapi.controlplane.planning.certificates.Certificates;
 import io.clusterapi.controlplane.planning.cluster.ConditionText;
@@ -22,7 +20,9 @@ import io.clusterapi.controlplane.planning.state.ControlPlaneMachine;
 import io.clusterapi.events.MachineObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.InPlaceUpdater;
+import io.clusterapi.model.KubeletVersions;
 import io.clusterapi.model.conditions.Aggregate;
+import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.conditions.Fault;
 import io.clusterapi.model.conditions.Reconciling;
@@ -81,7 +81,8 @@ final class ControlPlaneConditions {
     this.status = controlPlane.getStatus();
   }
 
-  void setCertificates(Certificates.State certificates) { Condition available = 
+  void setCertificates(Certificates.State certificates) {
+    Condition available =
         Conditions.of(
             "CertificatesAvailable",
             certificates.complete(),
@@ -90,7 +91,10 @@ final class ControlPlaneConditions {
                 ControlPlaneReason.Available,
                 ControlPlaneReason.NotAvailable),
             certificates.problem());
- set(certificates.generating() ? ConditionCause.of(ConditionCause.Code.GeneratingCertificates).addTo(available) : available);
+    set(
+        certificates.generating()
+            ? ConditionCause.of(ConditionCause.Code.GeneratingCertificates).addTo(available)
+            : available);
   }
 
   void setDeleting(Condition condition) {
@@ -246,7 +250,8 @@ final class ControlPlaneConditions {
     List<Condition> observed = MachineHealth.conditions(machine);
     return Conditions.reason(observed, "UpToDate").equals("Updating")
         && !Conditions.isTrue(observed, "Updating")
-        && !KubeletVersions.matches(machine.observed().orElseThrow().getVersion(), machine.version());
+        && !KubeletVersions.matches(
+            machine.observed().orElseThrow().getVersion(), machine.version());
   }
 
   /** Sets a condition while an add-on cannot be updated. Upstream only logs the problem. */
@@ -363,7 +368,7 @@ final class ControlPlaneConditions {
     if (!causes.isEmpty()) {
       rollingOut.setMessage(rollingOut.getMessage() + "\n" + ConditionText.bullets(causes));
     }
- scope.holdCause().ifPresent(cause -> cause.addTo(rollingOut));
+    scope.holdCause().ifPresent(cause -> cause.addTo(rollingOut));
     InPlaceUpdater.showReason(rollingOut, InPlaceUpdates.findQuestions(scope));
     return rollingOut;
   }
@@ -374,21 +379,23 @@ final class ControlPlaneConditions {
       return Conditions.of("ScalingUp", false, ControlPlaneReason.NotScalingUp.name(), "");
     }
     boolean up = machines.size() < desired;
-    return withBlockers(Conditions.of(
-        "ScalingUp",
-        up,
-        reason(up, ControlPlaneReason.ScalingUp, ControlPlaneReason.NotScalingUp),
-        up ? scalingMessage("up", desired) : ""));
+    return withBlockers(
+        Conditions.of(
+            "ScalingUp",
+            up,
+            reason(up, ControlPlaneReason.ScalingUp, ControlPlaneReason.NotScalingUp),
+            up ? scalingMessage("up", desired) : ""));
   }
 
   private Condition scalingDown() {
     int desired = Metadata.isDeleting(controlPlane) ? 0 : ControlPlaneSpecs.replicas(controlPlane);
     boolean down = machines.size() > desired;
-    return withBlockers(Conditions.of(
-        "ScalingDown",
-        down,
-        reason(down, ControlPlaneReason.ScalingDown, ControlPlaneReason.NotScalingDown),
-        down ? scalingMessage("down", desired) : ""));
+    return withBlockers(
+        Conditions.of(
+            "ScalingDown",
+            down,
+            reason(down, ControlPlaneReason.ScalingDown, ControlPlaneReason.NotScalingDown),
+            down ? scalingMessage("down", desired) : ""));
   }
 
   private String scalingMessage(String direction, int desired) {
@@ -396,10 +403,13 @@ final class ControlPlaneConditions {
   }
 
   private Condition withBlockers(Condition scaling) {
-    if (!scaling.getStatus().equals(Conditions.TRUE) || scope.blockers().isEmpty() || Metadata.isDeleting(controlPlane)) {
+    if (!scaling.getStatus().equals(Conditions.TRUE)
+        || scope.blockers().isEmpty()
+        || Metadata.isDeleting(controlPlane)) {
       return scaling;
     }
-    scaling.setMessage(scaling.getMessage() + " is blocked because:\n" + ConditionText.bullets(scope.blockers()));
+    scaling.setMessage(
+        scaling.getMessage() + " is blocked because:\n" + ConditionText.bullets(scope.blockers()));
     return ConditionCause.of(ConditionCause.Code.PreflightFailed).addTo(scaling);
   }
 
@@ -409,8 +419,8 @@ final class ControlPlaneConditions {
     }
     if (health.isLost()) {
       Condition lost = unavailable(health.describeLoss());
- health.findLossCause().ifPresent(cause -> cause.addTo(lost));
- return lost;
+      health.findLossCause().ifPresent(cause -> cause.addTo(lost));
+      return lost;
     }
     if (stacked && !health.etcdSeen()) {
       Instant deadline =

@@ -53,7 +53,8 @@ class ControlPlaneStepsTest {
               assertThat(found.getStatus()).isEqualTo("False");
               assertThat(found.getMessage())
                   .isEqualTo("Generating c1-ca, c1-etcd, c1-proxy, c1-sa");
-assertThat(found.getAdditionalProperties()).containsEntry("cause", Map.of("code", "GeneratingCertificates"));
+              assertThat(found.getAdditionalProperties())
+                  .containsEntry("cause", Map.of("code", "GeneratingCertificates"));
             });
     assertThat(condition(cluster, "Available").getMessage())
         .isEqualTo("Control plane not yet initialized");
@@ -61,7 +62,8 @@ assertThat(found.getAdditionalProperties()).containsEntry("cause", Map.of("code"
         .isEqualTo(
             "Scaling up from 0 to 3 replicas is blocked because:\n"
                 + "* waiting for the cluster's certificates");
-assertThat(condition(cluster, "ScalingUp").getAdditionalProperties()).containsEntry("cause", Map.of("code", "PreflightFailed"));
+    assertThat(condition(cluster, "ScalingUp").getAdditionalProperties())
+        .containsEntry("cause", Map.of("code", "PreflightFailed"));
   }
 
   /** Whatever was written, the adoption that comes a moment later would find it changed. */

@@ -2,13 +2,13 @@ package io.clusterapi.controlplane.planning.machines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Map;
 import io.clusterapi.loop.testing.Permits;
 import io.clusterapi.model.controlplane.KubeadmControlPlaneSpec;
 import io.clusterapi.model.rollout.ClusterRollout;
 import io.clusterapi.model.rollout.RolloutReport.State;
 import io.clusterapi.model.usage.UsageMarks;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -102,7 +102,8 @@ class ControlPlaneHoldTest extends HoldFixture {
     cluster.stuck = true;
     cluster.play();
     assertThat(rollingOut().getMessage()).startsWith("Certificates expire soon");
-assertThat(rollingOut().getAdditionalProperties()).containsEntry("cause", Map.of("code", "HoldOverridden"));
+    assertThat(rollingOut().getAdditionalProperties())
+        .containsEntry("cause", Map.of("code", "HoldOverridden"));
     cluster.stuck = false;
     cluster.play();
 

@@ -1,6 +1,5 @@
 package io.clusterapi.machine.planning.deployment;
 
-import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.InPlaceUpdater;
@@ -25,6 +24,7 @@ import io.clusterapi.machine.planning.state.Objects;
 import io.clusterapi.machine.planning.state.Providers;
 import io.clusterapi.machine.planning.state.TemplateKeys;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.ContractVersionedObjectReference;
 import io.clusterapi.model.core.Machine;
@@ -57,8 +57,6 @@ import java.util.TreeSet;
  */
 public final class InPlaceRollout {
   public static final String ASK = "can-update-machine-set";
-
-  
 
   /**
    * The request of {@link #ASK}.
@@ -95,7 +93,7 @@ public final class InPlaceRollout {
   private final PlanningScope<MachineDeployment, ?> scope;
   private final List<Operation> questions = new ArrayList<>();
   private final Set<String> remarks = new TreeSet<>();
- private boolean preflightFailed;
+  private boolean preflightFailed;
   private final Set<String> handingOver = new HashSet<>();
 
   InPlaceRollout(PlanningScope<MachineDeployment, ?> scope) {
@@ -141,7 +139,12 @@ public final class InPlaceRollout {
 
   /** Whether the deployment waits for preflight checks. */
   static boolean isBlocked(MachineDeployment deployment) {
-    return deployment.getStatus() != null && ConditionCause.find(deployment.getStatus().conditions, "RollingOut", ConditionCause.Code.PreflightFailed).isPresent();
+    return deployment.getStatus() != null
+        && ConditionCause.find(
+                deployment.getStatus().conditions,
+                "RollingOut",
+                ConditionCause.Code.PreflightFailed)
+            .isPresent();
   }
 
   /**
@@ -162,7 +165,7 @@ public final class InPlaceRollout {
     List<String> blocked =
         covered.isEmpty() ? List.of() : PreflightChecks.failing(current, scope.snapshot());
     blocked.forEach(check -> remarks.add("Updates in place wait: " + check));
- preflightFailed |= !blocked.isEmpty();
+    preflightFailed |= !blocked.isEmpty();
     Optional<Scaling> step =
         kept.isEmpty() ? Optional.of(replacing) : planWithout(kept, current, sets, unavailable);
     if (!blocked.isEmpty() || step.isEmpty() || inquiries.stream().anyMatch(Inquiry::isDelayed)) {
@@ -254,7 +257,9 @@ public final class InPlaceRollout {
   /** Forgets the answers that this plan did not use, and adds its remarks to the written status. */
   void finish() {
     InPlaceUpdater.forgetOthers(scope, ASK, questions);
- findRollingOut(scope.object()).filter(any -> preflightFailed).ifPresent(ConditionCause.of(ConditionCause.Code.PreflightFailed)::addTo);
+    findRollingOut(scope.object())
+        .filter(any -> preflightFailed)
+        .ifPresent(ConditionCause.of(ConditionCause.Code.PreflightFailed)::addTo);
     findRollingOut(scope.object())
         .ifPresent(
             condition -> {

@@ -112,7 +112,8 @@ public final class MachineHealthCheckController implements Controller<MachineHea
       return scope.build();
     }
     if (scope.memory().initializedAt() == 0 && cluster.get().controlPlaneInitialized()) {
-      scope.remember(new HealthCheckMemory(snapshot.now().toEpochMilli(), scope.memory().failingSince()));
+      scope.remember(
+          new HealthCheckMemory(snapshot.now().toEpochMilli(), scope.memory().failingSince()));
     }
     checkMachines(cluster.get(), scope);
     check.getStatus().observedGeneration = check.getMetadata().getGeneration();

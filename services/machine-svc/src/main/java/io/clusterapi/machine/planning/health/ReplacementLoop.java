@@ -55,10 +55,10 @@ record ReplacementLoop(PlanningScope<MachineHealthCheck, HealthCheckMemory> scop
   private boolean hasSettledReplacement(Machines targets) {
     return scope.memory().failingSince() != 0
         && targets
-        .where(machine -> MachineHealth.isSettled(machine, scope.object().getSpec()))
-        .list()
-        .stream()
-        .anyMatch(this::isReplacement);
+            .where(machine -> MachineHealth.isSettled(machine, scope.object().getSpec()))
+            .list()
+            .stream()
+            .anyMatch(this::isReplacement);
   }
 
   private boolean isReplacement(Machine machine) {

@@ -1,16 +1,16 @@
 package io.clusterapi.machine.planning.machine;
 
-import io.clusterapi.model.conditions.ConditionCause;
-import io.clusterapi.machine.planning.state.RolloutReasons;
 import io.clusterapi.events.ConditionStatus;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.machine.planning.state.ClusterSummary;
 import io.clusterapi.machine.planning.state.MachineReason;
 import io.clusterapi.machine.planning.state.Objects;
 import io.clusterapi.machine.planning.state.Providers;
+import io.clusterapi.machine.planning.state.RolloutReasons;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.KubeletVersions;
 import io.clusterapi.model.UnservedKinds;
+import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.conditions.Fault;
 import io.clusterapi.model.conditions.Priority;
@@ -228,12 +228,15 @@ public final class MachineConditions {
     // A control plane reports an update from its order until it has seen the end.
     boolean ordered = summary.outdated().equals(List.of(InPlaceMarks.MESSAGE));
     if (!summary.outdated().isEmpty() && !ordered) {
-      Condition outdated = Conditions.of(
-          "UpToDate",
-          false,
-          MachineReason.NotUpToDate.name(),
-          "* " + String.join("\n* ", summary.outdated()));
- return summary.outdated().contains(RolloutReasons.ROTATED) ? ConditionCause.of(ConditionCause.Code.CredentialsRotated).addTo(outdated) : outdated;
+      Condition outdated =
+          Conditions.of(
+              "UpToDate",
+              false,
+              MachineReason.NotUpToDate.name(),
+              "* " + String.join("\n* ", summary.outdated()));
+      return summary.outdated().contains(RolloutReasons.ROTATED)
+          ? ConditionCause.of(ConditionCause.Code.CredentialsRotated).addTo(outdated)
+          : outdated;
     }
     if (ordered || MachineUpdate.isUnderWay(machine)) {
       return Conditions.of(
@@ -248,11 +251,17 @@ public final class MachineConditions {
             ? null
             : machine.getStatus().nodeInfo.getKubeletVersion();
     if (wanted != null && running != null && !KubeletVersions.matches(running, wanted)) {
-      return ConditionCause.of(ConditionCause.Code.KubeletVersionDiffers).addTo(Conditions.of(
-          "UpToDate",
-          false,
-          MachineReason.Updating.name(),
-          "* Node.status.nodeInfo.kubeletVersion " + running + ", " + wanted + " required"));
+      return ConditionCause.of(ConditionCause.Code.KubeletVersionDiffers)
+          .addTo(
+              Conditions.of(
+                  "UpToDate",
+                  false,
+                  MachineReason.Updating.name(),
+                  "* Node.status.nodeInfo.kubeletVersion "
+                      + running
+                      + ", "
+                      + wanted
+                      + " required"));
     }
     return Conditions.of(
         "UpToDate", true, MachineReason.UpToDate.name(), MachineUpdate.describeResidue(machine));

@@ -1,6 +1,5 @@
 package io.clusterapi.machine.planning.pool;
 
-import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.events.BootstrapObserved;
 import io.clusterapi.events.ReportedCondition;
 import io.clusterapi.machine.planning.machine.MachineConditions;
@@ -14,6 +13,7 @@ import io.clusterapi.machine.planning.state.MachineReason;
 import io.clusterapi.machine.planning.state.Objects;
 import io.clusterapi.machine.planning.state.Providers;
 import io.clusterapi.model.UnservedKinds;
+import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.conditions.Fault;
 import io.clusterapi.model.conditions.Reconciling;
@@ -139,11 +139,15 @@ final class PoolConditions {
     }
     return obstacles.isEmpty() || !scaling.getStatus().equals(Conditions.TRUE)
         ? scaling
-        : ConditionCause.of(ConditionCause.Code.PreflightFailed).addTo(Conditions.of(
-            scaling.getType(),
-            true,
-            scaling.getReason(),
-            scaling.getMessage() + " is blocked because:\n* " + String.join("\n* ", obstacles)));
+        : ConditionCause.of(ConditionCause.Code.PreflightFailed)
+            .addTo(
+                Conditions.of(
+                    scaling.getType(),
+                    true,
+                    scaling.getReason(),
+                    scaling.getMessage()
+                        + " is blocked because:\n* "
+                        + String.join("\n* ", obstacles)));
   }
 
   private static List<ObjectReference> nodes(List<Machine> machines) {

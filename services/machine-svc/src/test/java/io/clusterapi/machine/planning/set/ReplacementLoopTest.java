@@ -65,7 +65,8 @@ class ReplacementLoopTest {
         new Random(1),
         () ->
             assertThat(world.cluster.all(MachineHealthCheck.class))
-                .noneMatch(check -> Conditions.has(check.getStatus().conditions, Replacements.TYPE)));
+                .noneMatch(
+                    check -> Conditions.has(check.getStatus().conditions, Replacements.TYPE)));
     assertThat(names()).hasSameSizeAs(sick).doesNotContainAnyElementsOf(sick);
   }
 

@@ -1,12 +1,11 @@
 package io.clusterapi.aws.cloud.balancer;
 
-import io.clusterapi.model.check.Diagnosis;
-import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.aws.cloud.client.AwsCalls;
-import io.clusterapi.aws.cloud.client.AwsFailures;
 import io.clusterapi.aws.planning.Balancer;
 import io.clusterapi.aws.planning.Params;
 import io.clusterapi.aws.planning.PartKinds;
+import io.clusterapi.model.check.Diagnosis;
+import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.LookedUpDriver;
 import io.clusterapi.provider.driver.PartTry;
@@ -55,6 +54,10 @@ public final class BalancerSubnetDriver extends LookedUpDriver {
                         () ->
                             CloudException.of(
                                 Category.NOT_YET,
-                                Diagnosis.at("%s.subnets".formatted(Balancer.ofPart(attempt.key()).field()), "the VPC %s has no subnet %s".formatted(vpc, id)).fix("correct the list"))));
+                                Diagnosis.at(
+                                        "%s.subnets"
+                                            .formatted(Balancer.ofPart(attempt.key()).field()),
+                                        "the VPC %s has no subnet %s".formatted(vpc, id))
+                                    .fix("correct the list"))));
   }
 }

@@ -355,7 +355,10 @@ public final class AwsFailures {
     return new CloudException(new CloudFailure(category, code, message, retryAfter), cause);
   }
 
-  static CloudException exception(Category category, String code, Diagnosis diagnosis,
+  static CloudException exception(
+      Category category,
+      String code,
+      Diagnosis diagnosis,
       Optional<Duration> retryAfter,
       Throwable cause) {
     return new CloudException(new CloudFailure(category, code, diagnosis, retryAfter), cause);

@@ -41,9 +41,10 @@ public final class RoleDriver extends LookedUpDriver {
                 CloudException.of(
                     Category.NOT_YET,
                     Diagnosis.at("spec.roleName", "the IAM role %s does not exist".formatted(name))
-                        .fix("create it, for example with clusterawsadm, which creates the default roles"
- + " of node groups and Fargate only if eks.managedMachinePool.disable and"
- + " eks.fargate.disable are false")))
+                        .fix(
+                            "create it, for example with clusterawsadm, which creates the default roles"
+                                + " of node groups and Fargate only if eks.managedMachinePool.disable and"
+                                + " eks.fargate.disable are false")))
         .map(answer -> Optional.of(answer.role().arn()));
   }
 }

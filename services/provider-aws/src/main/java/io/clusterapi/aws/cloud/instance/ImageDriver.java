@@ -1,7 +1,6 @@
 package io.clusterapi.aws.cloud.instance;
 
 import io.clusterapi.aws.cloud.client.AwsCalls;
-import io.clusterapi.aws.cloud.client.AwsFailures;
 import io.clusterapi.aws.planning.Params;
 import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.model.check.Diagnosis;
@@ -126,7 +125,13 @@ public final class ImageDriver extends LookedUpDriver {
         .map(
             found -> {
               if (found.isEmpty()) {
-                throw CloudException.of(Category.INVALID, Diagnosis.at(ofBastion(attempt) ? "spec.bastion.instanceType" : field(attempt, "instanceType"), "%s is not offered in %s".formatted(type, attempt.account().scope())));
+                throw CloudException.of(
+                    Category.INVALID,
+                    Diagnosis.at(
+                        ofBastion(attempt)
+                            ? "spec.bastion.instanceType"
+                            : field(attempt, "instanceType"),
+                        "%s is not offered in %s".formatted(type, attempt.account().scope())));
               }
               return found.get().processorInfo().supportedArchitecturesAsStrings().stream()
                   .filter(cpu -> cpu.equals("x86_64") || cpu.equals("arm64"))

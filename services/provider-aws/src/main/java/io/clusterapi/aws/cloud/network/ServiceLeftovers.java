@@ -1,9 +1,9 @@
 package io.clusterapi.aws.cloud.network;
 
-import io.clusterapi.aws.planning.cleanup.ServiceCleanup;
 import io.clusterapi.aws.cloud.client.AwsCalls;
 import io.clusterapi.aws.cloud.client.AwsFailures;
 import io.clusterapi.aws.cloud.network.NetworkResource.Type;
+import io.clusterapi.aws.planning.cleanup.ServiceCleanup;
 import io.clusterapi.model.infrastructure.aws.CleanupAnnotations;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;

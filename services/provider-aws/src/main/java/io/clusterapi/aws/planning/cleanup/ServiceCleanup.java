@@ -1,8 +1,8 @@
 package io.clusterapi.aws.planning.cleanup;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.aws.planning.PoolParams;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.infrastructure.aws.CleanupAnnotations;
 import io.clusterapi.provider.part.Parts;
 import io.fabric8.kubernetes.api.model.HasMetadata;

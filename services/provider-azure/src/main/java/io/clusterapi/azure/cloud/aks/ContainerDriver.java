@@ -1,6 +1,5 @@
 package io.clusterapi.azure.cloud.aks;
 
-import io.clusterapi.azure.cloud.group.GroupContents;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.azure.cloud.ArmCalls;
 import io.clusterapi.azure.planning.ArmType;
@@ -65,7 +64,8 @@ final class ContainerDriver extends EmbeddedDriver {
   }
 
   private Uni<List<String>> listResources(Account account, String group) {
-    return calls.contents( account, group)
+    return calls
+        .contents(account, group)
         .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
         .transform(failure -> lookingAgain(group))
         .onItem()

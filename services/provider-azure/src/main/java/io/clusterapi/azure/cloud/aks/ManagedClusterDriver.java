@@ -1,10 +1,10 @@
 package io.clusterapi.azure.cloud.aks;
 
-import io.clusterapi.azure.cloud.group.GroupContents;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.azure.cloud.ArmCalls;
 import io.clusterapi.azure.cloud.AzureFailures;
+import io.clusterapi.azure.cloud.group.GroupContents;
 import io.clusterapi.azure.planning.ArmType;
 import io.clusterapi.azure.planning.aks.AksParams;
 import io.clusterapi.azure.planning.aks.ArmDifferences;
@@ -132,7 +132,8 @@ public final class ManagedClusterDriver extends EmbeddedDriver {
   protected Uni<Collateral> contents(PartTry attempt, String id, ObjectNode found) {
     String name = found.at("/properties/nodeResourceGroup").asText();
     String group = id.replaceFirst("(?i)(/resourceGroups/).*", "$1") + name;
-    return calls.contents( attempt.account(), group)
+    return calls
+        .contents(attempt.account(), group)
         .map(
             contents ->
                 Collateral.of(

@@ -6,8 +6,6 @@ import io.clusterapi.azure.planning.ArmType;
 import io.clusterapi.provider.driver.Blocker;
 import io.clusterapi.provider.driver.CloudFailure;
 import io.clusterapi.provider.driver.CloudResource;
-import io.clusterapi.provider.part.Account;
-import io.smallrye.mutiny.Uni;
 import java.util.List;
 import java.util.regex.Pattern;
 

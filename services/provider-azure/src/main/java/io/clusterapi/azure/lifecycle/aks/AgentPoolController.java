@@ -1,6 +1,5 @@
 package io.clusterapi.azure.lifecycle.aks;
 
-import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.azure.planning.aks.AgentPool;
 import io.clusterapi.azure.planning.aks.AgentPoolPart;
 import io.clusterapi.azure.planning.aks.AgentPoolState;
@@ -14,6 +13,7 @@ import io.clusterapi.events.PoolInstancesDesired;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.check.CheckRequest;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.infrastructure.azure.AzureClusterIdentity;
 import io.clusterapi.model.rollout.PoolTerms;
 import io.clusterapi.provider.check.planning.Inquiry;
@@ -132,7 +132,8 @@ public final class AgentPoolController<P extends HasMetadata, C extends HasMetad
                         declared ->
                             declared
                                 .part(cluster(context), context.request())
-                                .findMistake(declared.owner())).map(Diagnosis::of));
+                                .findMistake(declared.owner()))
+                    .map(Diagnosis::of));
   }
 
   @Override
@@ -157,7 +158,8 @@ public final class AgentPoolController<P extends HasMetadata, C extends HasMetad
         .part(AgentPool.KEY)
         .map(part -> part.attribute(AgentPoolState.PROBLEM))
         .filter(problem -> !problem.isEmpty())
-        .or(() -> part(pool, context).flatMap(part -> part.findChangedZones(parts))).map(Diagnosis::of);
+        .or(() -> part(pool, context).flatMap(part -> part.findChangedZones(parts)))
+        .map(Diagnosis::of);
   }
 
   @Override

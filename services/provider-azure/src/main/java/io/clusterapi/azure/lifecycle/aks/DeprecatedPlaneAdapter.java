@@ -1,6 +1,5 @@
 package io.clusterapi.azure.lifecycle.aks;
 
-import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.azure.lifecycle.Identities;
 import io.clusterapi.azure.planning.AksAccounts;
 import io.clusterapi.azure.planning.CloudConfig;
@@ -8,6 +7,7 @@ import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.admission.Cidrs;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.core.V1Beta1Condition;
 import io.clusterapi.model.infrastructure.azure.AzureManagedControlPlane;
 import io.clusterapi.model.infrastructure.azure.AzureManagedControlPlaneStatus;
@@ -77,8 +77,7 @@ final class DeprecatedPlaneAdapter implements AksPlaneAdapter<AzureManagedContro
                     .view(ClusterDesired.class)
                     .filter(cluster -> !InfraContract.isClusterProvisioned(plane))
                     .flatMap(cluster -> findWrongRange(plane.getSpec().dnsServiceIP, cluster))
-                    .map(
-                        found -> new Refusal(V1Beta1Conditions.READY, "InvalidRequest", found)));
+                    .map(found -> new Refusal(V1Beta1Conditions.READY, "InvalidRequest", found)));
   }
 
   /** The token in the kubeconfig opens every AKS cluster that the identity may enter. */
@@ -92,7 +91,15 @@ final class DeprecatedPlaneAdapter implements AksPlaneAdapter<AzureManagedContro
         new Refusal(
             V1Beta1Conditions.READY,
             CloudConfig.PASSWORD_NOT_LENT,
-            Diagnosis.of(("spec.disableLocalAccounts puts a token of AzureClusterIdentity %s into the" + " kubeconfig").formatted(Identities.path(plane))).fix(("have the namespace %s added to its spec.allowedNamespaces.list, or use an" + " identity of this namespace").formatted(snapshot.namespace())).about("spec.identityRef")));
+            Diagnosis.of(
+                    ("spec.disableLocalAccounts puts a token of AzureClusterIdentity %s into the"
+                            + " kubeconfig")
+                        .formatted(Identities.path(plane)))
+                .fix(
+                    ("have the namespace %s added to its spec.allowedNamespaces.list, or use an"
+                            + " identity of this namespace")
+                        .formatted(snapshot.namespace()))
+                .about("spec.identityRef")));
   }
 
   /** Admission does not see the Cluster. Its ranges count only for the creation. */
@@ -100,7 +107,8 @@ final class DeprecatedPlaneAdapter implements AksPlaneAdapter<AzureManagedContro
     List<String> services = cluster.getServiceCidrs();
     if (services.size() > 1 || cluster.getPodCidrs().size() > 1) {
       return Optional.of(
-          Diagnosis.of("spec.clusterNetwork of the Cluster has several ranges for Pods or Services").fix("keep one for each, or use an AzureASOManagedControlPlane"));
+          Diagnosis.of("spec.clusterNetwork of the Cluster has several ranges for Pods or Services")
+              .fix("keep one for each, or use an AzureASOManagedControlPlane"));
     }
     return Optional.ofNullable(dnsAddress)
         .filter(
@@ -110,7 +118,11 @@ final class DeprecatedPlaneAdapter implements AksPlaneAdapter<AzureManagedContro
                     .noneMatch(range -> Cidrs.contains(range, address + "/32")))
         .map(
             address ->
-                Diagnosis.of("spec.dnsServiceIP is %s, but the Cluster's Service CIDRs are %s".formatted(address, services)).fix("set spec.clusterNetwork.services.cidrBlocks to a range that contains that address"));
+                Diagnosis.of(
+                        "spec.dnsServiceIP is %s, but the Cluster's Service CIDRs are %s"
+                            .formatted(address, services))
+                    .fix(
+                        "set spec.clusterNetwork.services.cidrBlocks to a range that contains that address"));
   }
 
   @Override

@@ -1,8 +1,8 @@
 package io.clusterapi.model.infrastructure.aws.descriptor;
 
-import io.clusterapi.model.check.Diagnosis;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.admission.Problems;
+import io.clusterapi.model.check.Diagnosis;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -17,8 +17,8 @@ import java.util.function.Function;
 public record UnsupportedValue(String field, JsonNode value, String detail) {
 
   public Diagnosis diagnosis() {
- return Diagnosis.at("spec." + field, detail);
-}
+    return Diagnosis.at("spec." + field, detail);
+  }
 
   /**
    * Refuses the values that a write adds or changes. So a stored object can still be updated.

@@ -1,9 +1,9 @@
 package io.clusterapi.model.infrastructure.vsphere.descriptor;
 
-import io.clusterapi.model.check.Diagnosis;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.admission.Problems;
 import io.clusterapi.model.admission.Trees;
+import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.model.schema.FieldError;
 import java.util.List;
 
@@ -14,11 +14,15 @@ import java.util.List;
 public final class VSphereRefusals {
   /** Upstream's controller writes this field, so the API only warns. */
   public static final Diagnosis MODULES =
-      Diagnosis.at("spec.clusterModules", "cluster modules are not supported").fix("leave them out");
+      Diagnosis.at("spec.clusterModules", "cluster modules are not supported")
+          .fix("leave them out");
 
   /** Another controller may write this field later, so the API only warns. */
   public static final Diagnosis NO_ENDPOINT =
-      Diagnosis.at("spec.controlPlaneEndpoint.host", "expected the address at which kube-vip or a load balancer serves the API, found" + " none: the provider does not create one on vSphere, so you must set it");
+      Diagnosis.at(
+          "spec.controlPlaneEndpoint.host",
+          "expected the address at which kube-vip or a load balancer serves the API, found"
+              + " none: the provider does not create one on vSphere, so you must set it");
 
   private static final String UNSUPPORTED = "not supported: leave it out in a new template";
 
