@@ -11,6 +11,7 @@ import { request } from "./http.js";
  */
 
 const TYPING_MILLIS = 250;
+const RETRY_MILLIS = 2000;
 
 export class LiveUpgrade {
   /** @type {{namespace: string, body: UpgradeRequest, text: string, objects: unknown} | undefined} */
@@ -34,6 +35,12 @@ export class LiveUpgrade {
     return this.#answered?.text === text ? this.#answered.answer : undefined;
   }
 
+  /** The next drawing asks again, if the dialog is still open. */
+  #expire() {
+    if (this.#wanted) this.#wanted.objects = undefined;
+    redraw();
+  }
+
   async #ask() {
     this.#asking = true;
     let cost = 0;
@@ -44,7 +51,10 @@ export class LiveUpgrade {
       if (!asked) break;
       const began = Date.now();
       const path = `/apis/clusterctl.cluster.x-k8s.io/v1alpha3/namespaces/${encodeURIComponent(asked.namespace)}/upgrades`;
-      const answer = await request(path, { method: "POST", body: asked.body }).catch((error) => ({ rejection: { message: error.message, fix: "" } }));
+      const answer = await request(path, { method: "POST", body: asked.body }).catch((error) => {
+        if (error.code === 0 || error.code === 429 || error.code >= 500) setTimeout(() => this.#expire(), RETRY_MILLIS);
+        return { rejection: { message: error.message, fix: "" } };
+      });
       cost = Date.now() - began;
       this.#answered = { text: asked.text, answer };
       redraw();

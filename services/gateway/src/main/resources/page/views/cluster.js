@@ -26,7 +26,7 @@ import { Why } from "./why.js";
 function sentence({ tone, text, since, detail, due, next = [], subject }, then, now, name = "State", action = nothing) {
   return html`<section class="sentence ${tone}" aria-label=${name}>${icon(tone)}
     <div>
-      <p class="says"><span aria-live="polite">${text}</span>${since ? html`<span class="when">, since ${moment(since, now)} (${age(since, then)}).</span>` : "."}</p>
+      <p class="says"><span aria-live="polite">${due?.overdue ? "Overdue: " : ""}${text}</span>${since ? html`<span class="when">, since ${moment(since, now)} (${age(since, then)}).</span>` : "."}</p>
       ${detail ? html`<p class="detail">${capitalized(detail)}</p>` : nothing}
       ${due ? html`<p class="detail">Progress ${due.overdue ? "was" : "is"} due by ${moment(due.time, now)} from ${due.responsible}.</p>` : nothing}
       ${next.map((step) => html`<p class="advice">${step.text}${step.effect === "Destroy" ? html`. <b>This cannot be undone</b>` : nothing}: <code>${step.command}</code></p>`)}
@@ -108,7 +108,7 @@ export class ClusterScreen {
       <div class="title">
         <nav aria-label="Breadcrumb"><a href="#/">Fleet</a> / <a href="#/?namespace=${this.namespace}">${this.namespace}</a> /</nav>
         <h1>${this.name}</h1>
-        ${analysis ? badge(HEALTH[analysis.summary.health]) : nothing}
+        ${analysis ? badge(HEALTH[analysis.summary.health === "ready" && wait?.overdue ? "degraded" : analysis.summary.health]) : nothing}
         ${cluster && !query.at ? this.actions.buttons(cluster, objects) : nothing}
         ${past && this.moment.at ? html`<span class="as-it-was">As it was at ${moment(then, now)}</span>` : nothing}
       </div>

@@ -31,6 +31,13 @@ class UpgradePageTest {
   private static final String NEW = "v1.36.1";
   private static final String SUBMIT = "dialog [type=submit]";
 
+  private static final String FAIL_ONE_CHECK =
+      """
+      const send = window.fetch;
+      let failures = 1;
+      window.fetch = (path, options) => (path.endsWith("/upgrades") && failures-- > 0 ? Promise.reject(new Error()) : send(path, options));
+      """;
+
   /** Moves the browser's clock, and asks the gateway about the same objects at that time. */
   private static final String TWO_HOURS_LATER =
       """
@@ -78,6 +85,7 @@ class UpgradePageTest {
     String rejection = "MachineDeployment lab-md-0 has spec.rollout.strategy.type OnDelete.";
     assertThat(clusterctl(1, "upgrade cluster lab --dry-run --to " + NEW)).contains(rejection);
 
+    user.run(FAIL_ONE_CHECK);
     user.click("Upgrade");
     user.fill("version", NEW);
 
@@ -133,7 +141,7 @@ class UpgradePageTest {
 
     user.run(TWO_HOURS_LATER, List.of(cluster.cluster().orElseThrow()).toString());
 
-    user.sees(".sentence.bad", "BackupReady", "Progress was due by");
+    user.sees(".sentence.bad", "Overdue: ", "BackupReady", "Progress was due by");
     user.capture("wait-overdue");
   }
 
