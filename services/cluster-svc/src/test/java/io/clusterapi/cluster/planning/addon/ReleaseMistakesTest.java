@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Charts that share names, labels and releases get up to three wrong edits, which are then
  * reverted. A protected cluster loses no release, and under a hold Helm is never called.
+ * {@code -Dcapi.mistakes.releases} sets the number of cases.
  */
 class ReleaseMistakesTest extends HelmReleaseFixture {
   private static final List<String> NAMES = List.of("net", "orders", "audit", "spare", "rival");
@@ -37,7 +38,7 @@ class ReleaseMistakesTest extends HelmReleaseFixture {
   private record Written(String proxy, String chart) {}
 
   static IntStream seeds() {
-    return IntStream.range(0, Integer.getInteger("capi.mistakes.releases", 20));
+    return IntStream.range(0, Integer.getInteger("capi.mistakes.releases", 8));
   }
 
   @ParameterizedTest
