@@ -28,12 +28,16 @@ record FlavorFiles(String provider, String flavor, String name) {
   }
 
   private List<ObjectNode> generate(String version, Map<String, String> values) {
+    boolean sharesCharts = flavor.equals(SharedCharts.FLAVOR);
     List<ObjectNode> file =
         new ArrayList<>(
             new Recipe(provider, name, name, version, 1, 1)
-                .bundle(flavor, List.of(values))
+                .bundle(sharesCharts ? SharedCharts.BASE_FLAVOR : flavor, List.of(values))
                 .objects());
     clusterIn(file).withObject("/metadata/labels").put("ring", "production");
+    if (sharesCharts) {
+      SharedCharts.addTo(file);
+    }
     return file;
   }
 

@@ -34,6 +34,9 @@ record Mistake(String description, List<ObjectNode> commit) {
    */
   static Mistake choose(Random random, Function<Map<String, String>, List<ObjectNode>> render) {
     List<ObjectNode> file = render.apply(Map.of());
+    if (SharedCharts.areIn(file)) {
+      return SharedCharts.chooseMistake(random, file);
+    }
     return switch (random.nextInt(10)) {
       case 0, 1, 2 -> wrongValue(random, file, render);
       case 3, 4 ->

@@ -38,7 +38,9 @@ record MistakeCase(
     List<FlavorFiles> flavors = listFlavors("case" + number);
     int index = number % flavors.size();
     FlavorFiles files = flavors.get(index);
-    Moment moment = Moment.values()[(index + number / flavors.size()) % Moment.values().length];
+    Moment moment =
+        SharedCharts.fit(
+            files, Moment.values()[(index + number / flavors.size()) % Moment.values().length]);
     Random random = new Random(new SplittableRandom(seed * 1_000_003 + number).nextLong());
     return new MistakeCase(
         number,
@@ -65,6 +67,7 @@ record MistakeCase(
             new FlavorFiles(providers.get(p), flavors.get((f + p + 1) % flavors.size()), cluster));
       }
     }
+    byTurn.put(Integer.MAX_VALUE, new FlavorFiles("aws", SharedCharts.FLAVOR, cluster));
     return List.copyOf(byTurn.values());
   }
 
