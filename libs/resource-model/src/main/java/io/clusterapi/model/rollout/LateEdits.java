@@ -41,6 +41,7 @@ public final class LateEdits {
       edits.warnIfChanged("/spec/machineNaming/template", ONLY_NEW);
       if (kind.equals("MachineDeployment")) {
         edits.checkReferences();
+        edits.warnIfChanged("/spec/selector", "existing MachineSets keep their selector");
       }
     }
     return edits.warnings;
