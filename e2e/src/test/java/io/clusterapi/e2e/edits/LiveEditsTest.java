@@ -38,7 +38,8 @@ class LiveEditsTest {
       List.of(
           "^Cluster spec.(?!topology)",
           "^(MachineHealthCheck|KubeadmConfigTemplate) ",
-          "^(AWS|Azure|Maas)MachineTemplate ");
+          "^(AWS|Azure|Maas)MachineTemplate ",
+          "^KubeadmControlPlane .*(dns.image|n.imageRepository|kubeletExtraArgs.name)");
 
   private record Share(Subject subject, List<String> fields) {}
 

@@ -58,6 +58,8 @@ final class RunningState {
   private static final List<String> KUBEADM_DEFAULTS =
       List.of("etcd:", "local:", "dataDir: /var/lib/etcd", "imageRepository: registry.k8s.io");
 
+  private static final String UNREACHABLE = "node.kubernetes.io/unreachable";
+
   private final Set<String> facts = new TreeSet<>();
   private final Map<String, Integer> counts = new HashMap<>();
 
@@ -112,6 +114,9 @@ final class RunningState {
 
   private void addWorkload(KubernetesClient inside) throws IOException {
     for (JsonNode node : get(inside, "/api/v1/nodes").path("items")) {
+      if (isAbandoned(node)) {
+        continue;
+      }
       addItem("Node", node.at("/spec/taints"));
       add("Node kubelet", node.at("/status/nodeInfo/kubeletVersion"));
       addMetadata("Node", node);
@@ -123,6 +128,12 @@ final class RunningState {
     }
     JsonNode config = get(inside, "/api/v1/namespaces/kube-system/configmaps/kubeadm-config");
     addLines("kubeadm-config", config.at("/data/ClusterConfiguration").asText());
+  }
+
+  /** Nothing proves to which Machine such a Node belonged, so the user has to delete it. */
+  private static boolean isAbandoned(JsonNode node) {
+    return !node.path("spec").has("providerID")
+        && node.at("/spec/taints").findValuesAsText("key").contains(UNREACHABLE);
   }
 
   private static JsonNode get(KubernetesClient inside, String path) throws IOException {
