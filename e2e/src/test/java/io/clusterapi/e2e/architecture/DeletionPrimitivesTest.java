@@ -14,6 +14,7 @@ import io.clusterapi.loop.runtime.snapshot.WorkingSnapshot;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.part.PartRequest;
+import io.clusterapi.provider.part.PartRequests;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -63,6 +64,8 @@ class DeletionPrimitivesTest {
               "<init>",
               Set.of("RoundWrites", "PanacheResourceStore", "MoveTransitions", "Transition")),
           new Primitive(PartDriver.class, "delete", Set.of("PartOperations.delete")),
+          // The survey passes this request only to the drivers' lists.
+          new Primitive(PartRequests.class, "ofDeletion", Set.of("DeletionSurvey.attempt")),
           // Rehearsal and PartSurvey only look resources up.
           new Primitive(
               PartRequest.class,
