@@ -15,9 +15,6 @@ import org.semver4j.Semver;
  * @param workers empty if the extension leaves them to us, or if no worker needs an upgrade
  */
 public record UpgradeRoute(List<String> controlPlane, List<String> workers) {
-  /** How many minor versions a kubelet may be behind its API server. */
-  public static final int MAX_SKEW = KubeletVersions.MAX_SKEW;
-
   private static final int MAX_STEPS = 100;
   private static final String FROM_CONTROL_PLANE = "fromControlPlaneKubernetesVersion";
   private static final String FROM_WORKERS = "fromWorkersKubernetesVersion";
@@ -51,7 +48,7 @@ public record UpgradeRoute(List<String> controlPlane, List<String> workers) {
       return new UpgradeRoute(controlPlane, List.of());
     }
     String oldest = request.path(FROM_WORKERS).asText(target);
-    List<String> workers = readSteps(answer, "workersUpgrades", oldest, target, MAX_SKEW);
+    List<String> workers = readSteps(answer, "workersUpgrades", oldest, target, KubeletVersions.MAX_SKEW);
     List<String> stops = new ArrayList<>(List.of(running));
     stops.addAll(controlPlane);
     if (!stops.stream().filter(workers::contains).toList().equals(workers)) {

@@ -1,5 +1,6 @@
 package io.clusterapi.topology.plan;
 
+import io.clusterapi.model.KubeletVersions;
 import io.clusterapi.model.ManagedService;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.core.Cluster;
@@ -163,7 +164,7 @@ record UpgradePlanner(
             workers.stream().filter(WorkersFacts::exists).map(WorkersFacts::version).toList(),
             ManagedService.of(controlPlane.kind())
                 .map(ManagedService::maxSkew)
-                .orElse(UpgradeRoute.MAX_SKEW),
+                .orElse(KubeletVersions.MAX_SKEW),
             extension.orElseGet(() -> UpgradeVersions.routeThrough(classVersions, target)));
     ControlPlaneState state =
         correction.isPresent() ? ControlPlaneState.CORRECTING : controlPlaneState(plans);
