@@ -65,6 +65,23 @@ class ClusterOnSimulatorTest extends OnSimulator<VSphereFixture> {
     run.until("the cluster is provisioned", () -> run.cluster().getProvisioned());
   }
 
+  @Test
+  void anEditedIdentityIsTriedAtOnceAndItsRevertConverges() {
+    ProviderRun run = provisioned();
+    String secret = cluster(run).getSpec().identityRef.name;
+
+    fixture.password("guessed");
+    run.edit(cluster(run), next -> next.getSpec().identityRef.name = "other");
+    run.during(Duration.ofSeconds(2));
+    assertThat(Conditions.message(cluster(run).getStatus().conditions, "VCenterAvailable"))
+        .contains("incorrect");
+
+    fixture.password("simulated-password");
+    run.edit(cluster(run), next -> next.getSpec().identityRef.name = secret);
+    run.until("the login has ended", () -> run.clusterParts().size() == 1);
+    run.until("it is ready", () -> Conditions.isTrue(cluster(run).getStatus().conditions, "Ready"));
+  }
+
   private static VSphereClusterIdentity everybody() {
     VSphereClusterIdentity identity = new VSphereClusterIdentity();
     identity.setMetadata(new ObjectMetaBuilder().withName("everybody").build());

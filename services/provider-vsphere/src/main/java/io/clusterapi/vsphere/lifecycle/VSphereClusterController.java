@@ -5,6 +5,7 @@ import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.infrastructure.vsphere.VSphereCluster;
 import io.clusterapi.model.infrastructure.vsphere.VSphereClusterStatus;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachine;
+import io.clusterapi.planning.ChildNames;
 import io.clusterapi.provider.lifecycle.InfraClusterController;
 import io.clusterapi.provider.lifecycle.InfraContract;
 import io.clusterapi.provider.part.Account;
@@ -54,6 +55,12 @@ public final class VSphereClusterController extends InfraClusterController<VSphe
       VSphereCluster object, ClusterDesired cluster, Parts parts, ClusterSnapshot snapshot) {
     List<PartSpec> all = new ArrayList<>();
     all.add(vcenter());
+    Account account = account(object, snapshot);
+    PartSpec login = newLogin(account);
+    if (!parts.mayUse(account)
+        || parts.part(login.key()).filter(part -> !part.ready()).isPresent()) {
+      all.add(login);
+    }
     all.addAll(new ChosenZones(object, snapshot).parts());
     return DesiredParts.all(all);
   }
@@ -64,12 +71,22 @@ public final class VSphereClusterController extends InfraClusterController<VSphe
         .watched();
   }
 
+  /** Tries an edited account once, since nothing else calls vCenter for a settled cluster. */
+  private static PartSpec newLogin(Account account) {
+    String key = "login-" + ChildNames.suffix(8, account.scope(), account.identity());
+    return PartSpec.of(key, PartKinds.VCENTER, new Params.VCenter()).lookedUp();
+  }
+
   @Override
   protected void report(
       VSphereCluster object, ClusterDesired cluster, PartPlan plan, ClusterSnapshot snapshot) {
     VSphereClusterStatus status = status(object);
     VSphereConditions conditions = conditions(object, snapshot);
-    Optional<PartState> vcenter = plan.parts().part(PartKinds.KEY_VCENTER);
+    Optional<PartState> vcenter =
+        plan.parts()
+            .part(newLogin(account(object, snapshot)).key())
+            .filter(login -> login.message() != null)
+            .or(() -> plan.parts().part(PartKinds.KEY_VCENTER));
     ChosenZones zones = new ChosenZones(object, snapshot);
     zones.report(conditions, plan.parts());
     status.failureDomains = zones.failureDomains(plan.parts());
