@@ -130,9 +130,9 @@ final class RunningState {
     addLines("kubeadm-config", config.at("/data/ClusterConfiguration").asText());
   }
 
-  /** Nothing proves to which Machine such a Node belonged, so the user has to delete it. */
+  /** Without a valid providerID, nothing proves to which Machine a Node belonged. So it stays. */
   private static boolean isAbandoned(JsonNode node) {
-    return !node.path("spec").has("providerID")
+    return !node.at("/spec/providerID").asText().contains("://")
         && node.at("/spec/taints").findValuesAsText("key").contains(UNREACHABLE);
   }
 
