@@ -175,6 +175,7 @@ public final class FaultCluster {
 
   /** Asks for its deletion. */
   public FaultCluster delete() throws Exception {
+    cluster.previewDeletion();
     deleteAsked = Instant.now();
     recording.untilAnswered(
         "delete",

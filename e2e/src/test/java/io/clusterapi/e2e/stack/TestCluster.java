@@ -171,8 +171,13 @@ public final class TestCluster {
   /** Asks for the Cluster's deletion. */
   public void delete() {
     stack.checkDeclaredState(namespace, name);
-    preview = PreviewInvariant.take(stack, namespace, name);
+    previewDeletion();
     api.delete(CORE, "Cluster", namespace, name);
+  }
+
+  /** Takes the preview that {@link #awaitGone} compares with the ledger. */
+  public void previewDeletion() {
+    preview = PreviewInvariant.take(stack, namespace, name);
   }
 
   /** Deletes the Cluster, waits until it and all in the cloud is gone, then the rest of it. */
