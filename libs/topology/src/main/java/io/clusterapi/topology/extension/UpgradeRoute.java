@@ -48,7 +48,8 @@ public record UpgradeRoute(List<String> controlPlane, List<String> workers) {
       return new UpgradeRoute(controlPlane, List.of());
     }
     String oldest = request.path(FROM_WORKERS).asText(target);
-    List<String> workers = readSteps(answer, "workersUpgrades", oldest, target, KubeletVersions.MAX_SKEW);
+    List<String> workers =
+        readSteps(answer, "workersUpgrades", oldest, target, KubeletVersions.MAX_SKEW);
     List<String> stops = new ArrayList<>(List.of(running));
     stops.addAll(controlPlane);
     if (!stops.stream().filter(workers::contains).toList().equals(workers)) {

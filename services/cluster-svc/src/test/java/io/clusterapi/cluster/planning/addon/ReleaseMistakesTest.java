@@ -23,8 +23,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Charts that share names, labels and releases get up to three wrong edits, which are then
- * reverted. A protected cluster loses no release, and under a hold Helm is never called.
- * {@code -Dcapi.mistakes.releases} sets the number of cases.
+ * reverted. A protected cluster loses no release, and under a hold Helm is never called. {@code
+ * -Dcapi.mistakes.releases} sets the number of cases.
  */
 class ReleaseMistakesTest extends HelmReleaseFixture {
   private static final List<String> NAMES = List.of("net", "orders", "audit", "spare", "rival");
