@@ -154,17 +154,17 @@ io.clusterapi:
     description: The findings of clusterctl check. A result is passed, unknown or failed.
     properties:
       result: string
-      findings: [{properties: {result: string, subject: string, kind: string, name: string, field: string, found: string, remedy: string}}]
+      findings: [{properties: {result: string, subject: string, kind: string, name: string, field: string, found: string, remedy: string, retryable: boolean}}]
 
   WaitRequest:
     description: For a request about a past time, the response includes that time and the objects as they were then.
     required: [cluster]
     properties: {cluster: string, rollout: boolean, at: time, objects: {type: array, maxItems: 500, items: AnyObject}}
   Wait:
-    description: What a cluster is waiting for. It is empty if the Cluster does not exist. The effect of a step is Look, Fix or Destroy.
+    description: What a cluster is waiting for. It is empty if the Cluster does not exist. The effect of a step is Look, Fix or Destroy, and fix names a step that fixes.
     properties: {cause: string, need: string, text: string, detail: string, object: string, since: time,
                  deadline: time, overdue: boolean, responsible: string,
-                 next: [{properties: {text: string, command: string, effect: string}}], hold: Wait, unread: [string], rollout: RolloutStates}
+                 next: [{properties: {text: string, command: string, effect: string, fix: string}}], hold: Wait, unread: [string], rollout: RolloutStates}
 
   RolloutRequest:
     description: At most 500 names in all, each as NAMESPACE/NAME.
