@@ -46,6 +46,7 @@ import io.clusterapi.model.bootstrap.KubeadmConfig;
 import io.clusterapi.model.bootstrap.KubeadmConfigTemplate;
 import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.conditions.Reconciling;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.controlplane.KubeadmControlPlaneStatus;
 import io.clusterapi.model.operations.AccessGrant;
@@ -224,7 +225,7 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
       KubeadmControlPlane controlPlane, KnownCluster cluster, ClusterSnapshot snapshot) {
     controlPlane.getStatus().conditions =
         Conditions.set(
-            controlPlane.getStatus().conditions,
+            Reconciling.whilePaused(controlPlane.getStatus().conditions, snapshot.now()),
             Conditions.of("Paused", true, ControlPlaneReason.Paused.name(), ""),
             controlPlane.getMetadata().getGeneration(),
             snapshot.now());

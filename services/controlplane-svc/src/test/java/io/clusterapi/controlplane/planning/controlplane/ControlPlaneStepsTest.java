@@ -13,6 +13,7 @@ import io.clusterapi.controlplane.planning.FakeCluster;
 import io.clusterapi.controlplane.planning.addons.KubeadmConfigSync;
 import io.clusterapi.controlplane.planning.bootstrap.TokenUpkeep;
 import io.clusterapi.controlplane.planning.certificates.Certificates;
+import io.clusterapi.controlplane.planning.cluster.Labels;
 import io.clusterapi.controlplane.planning.cluster.Metadata;
 import io.clusterapi.controlplane.planning.machines.EtcdMembers;
 import io.clusterapi.controlplane.planning.members.EtcdCheck;
@@ -25,9 +26,13 @@ import io.clusterapi.events.Meta;
 import io.clusterapi.events.WorkersObserved;
 import io.clusterapi.events.WorkloadObserved;
 import io.clusterapi.loop.plan.OperationState;
+import io.clusterapi.model.Mapper;
 import io.clusterapi.model.bootstrap.KubeadmConfig;
+import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.controlplane.KubeadmControlPlaneSpec;
 import io.clusterapi.model.core.TemplateMetadata;
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import java.time.Duration;
 import java.time.Instant;
@@ -154,6 +159,21 @@ class ControlPlaneStepsTest {
     cluster.table.settle();
     assertThat(cluster.table.commands).isEmpty();
     assertThat(condition(cluster, "Paused").getStatus()).isEqualTo("True");
+  }
+
+  @Test
+  void aPausedControlPlaneDoesNotClaimToMatchItsSpec() {
+    FakeCluster cluster = grown(1);
+    KubeadmControlPlane paused = Mapper.copy(cluster.controlPlane(), KubeadmControlPlane.class);
+    Condition sum = Conditions.get(paused.getStatus().conditions, "Reconciling").orElseThrow();
+    sum.setStatus("False");
+    sum.setReason("AsDeclared");
+    Metadata.setAnnotation(paused, Labels.PAUSED, "true");
+
+    cluster.table.update(paused);
+    cluster.table.settle();
+
+    assertThat(condition(cluster, "Reconciling").getReason()).isEqualTo("Paused");
   }
 
   @Test
