@@ -11,10 +11,11 @@ controlplane-svc:
   capi.snapshots.call-timeout: Timeout for each S3 call, which transfers at most 5 MiB.
   capi.pki.key-pool-size: Number of RSA keys to generate in advance. A cluster needs five.
   capi.pki.management-directory: The directory `pki` of a local stack, whose [certificates](../guide/certificates.md#the-management-plane) controlplane-svc renews. `./capi` sets it.
+  capi.data-directory: Directory of a database on the same server. `get safety` warns if the backups share its disk. `./capi` sets it.
   capi.backup.directory: Turns on [scheduled backups](../guide/scheduled-backups.md) to this absolute path; all replicas need the same volume.
   capi.backup.passphrase-file: File whose first line is the passphrase for scheduled backups.
   capi.backup.every: Time between two backups, from one minute to 31 days.
-  capi.backup.keep: The number of verified backups to keep, from 1 to 5000.
+  capi.backup.keep: The number of scheduled backups to keep, from 1 to 5000.
   capi.backup.s3.bucket: Turns on scheduled backups to this bucket, which must exist.
   capi.backup.s3.endpoint: URL of the bucket's server.
   capi.backup.s3.prefix: Directory in the bucket, such as `planes/production`.

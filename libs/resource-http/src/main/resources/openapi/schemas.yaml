@@ -210,14 +210,14 @@ io.clusterapi:
       verdict: string
       summary: string
       checkedAt: time
-      clusters: [{properties: {namespace: string, name: string, verdict: string, findings: [SafetyFinding],
+      clusters: [{properties: {namespace: string, name: string, createdAt: time, verdict: string, findings: [SafetyFinding],
                                checks: {additionalProperties: {properties: {verdict: string, text: string, object: string, time: time}}}}}]
       safeguards: [{properties: {kind: string, namespace: string, name: string, finding: SafetyFinding}}]
       unread: [{properties: {kind: string, namespace: string, message: string}}]
-      planeBackup: {properties: {verdict: string, message: string, takenAt: time, ageSeconds: integer, location: string}}
+      planeBackup: {properties: {verdict: string, message: string, takenAt: time, ageSeconds: integer, location: string, missingClusters: [string], warnings: [string]}}
   BackupStatus:
     description: The management plane's scheduled backups. The phase is Disabled, Unread, Empty or Active.
-    properties: {phase: string, intervalSeconds: integer, takenAt: time, location: string, problem: string}
+    properties: {phase: string, intervalSeconds: integer, takenAt: time, location: string, problem: string, unsavedKeys: [string], sharesDataDisk: boolean}
   SafetyFinding: {properties: {verdict: string, reason: string, message: string, next: string}}
 
   KafkaRecoveryRequest: {description: "Without start, nothing changes.", properties: {start: boolean}}

@@ -35,9 +35,10 @@ const safeguardLine = ({ kind, namespace, name, finding }, now) => html`<li data
 const unreadLine = ({ kind, namespace, message }) => html`<li data-unread=${kind}>
   <span><b>${kind}</b> <small>${namespace}</small></span>${verdictBadge("Unknown")}<span>${capitalized(message)}</span></li>`;
 
-const backupLine = ({ verdict, message, location }) => html`<li data-backup=${verdict}>
+const backupLine = ({ verdict, message, location, warnings = [] }) => html`<li data-backup=${verdict}>
   <span><b>Backup</b></span>${verdict === "Safe" && !location ? badge({ tone: "idle", title: "None" }) : verdictBadge(verdict)}
-  <span>${message} ${location ? html`<code>${location}</code>` : nothing}</span></li>`;
+  <span>${message} ${location ? html`<code>${location}</code>` : nothing}</span></li>
+  ${warnings.map((warning) => html`<li><span><b>Backup</b></span>${verdictBadge("Warning")}<span>${warning}</span></li>`)}`;
 
 const others = (items) => (items.length > MOST_ROWS ? html`<p class="muted">Search to see the other ${(items.length - MOST_ROWS).toLocaleString("en")}.</p>` : nothing);
 

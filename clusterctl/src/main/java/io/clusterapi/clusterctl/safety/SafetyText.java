@@ -105,6 +105,7 @@ public final class SafetyText {
       if (backup.location() != null) {
         lines.add(INDENT + backup.location());
       }
+      backup.warnings().forEach(warning -> addWrapped(lead(Verdict.Warning), warning, INDENT));
       lines.add("");
     }
   }

@@ -52,6 +52,6 @@ class SafetyTextTest {
       cells.put(check, new Cell(Verdict.Unknown, "unknown", null, null));
     }
     Finding finding = new Finding(Verdict.Unsafe, "Reason", "Many words. ".repeat(20), COMMAND);
-    return new Row("retail", name, Verdict.Unsafe, cells, List.of(finding));
+    return new Row("retail", name, null, Verdict.Unsafe, cells, List.of(finding));
   }
 }

@@ -73,6 +73,9 @@ final class ServiceEnvironment {
     }
     if (service == Component.CONTROL_PLANE) {
       keys.put("capi.pki.management-directory", state.pki().toString());
+      if (options.components().contains(Component.POSTGRES)) {
+        keys.put("capi.data-directory", state.data(Component.POSTGRES).toString());
+      }
       keys.putAll(SnapshotDefaults.of(options, System.getenv()));
     }
     keys.putAll(new GatewayAccess(options).settings(service));

@@ -52,7 +52,7 @@ class ScheduledBackupTest {
       List<String> machines = old.machines();
       old.destroy();
       String[] files = file.getParent().toFile().list();
-      assertThat(files).as("two backups with their checksums").hasSize(4);
+      assertThat(files).as("two backups, their checksums, and the revision").hasSize(5);
 
       try (Stack fresh = lost.secondPlane(settings)) {
         BackupDrill next = new BackupDrill(fresh);

@@ -70,7 +70,7 @@ class ScheduledS3BackupTest {
                     .matcher(s3.objects())
                     .results()
                     .map(one -> one.group(1)))
-            .containsExactly(object, object + ".sha256");
+            .containsExactly(object, object + ".sha256", object.replaceFirst("[^/]+$", "revision"));
         assertThat(s3.hasUnfinishedUploads()).isFalse();
 
         List<String> machines = old.machines();

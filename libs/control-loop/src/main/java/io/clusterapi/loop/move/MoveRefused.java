@@ -4,7 +4,7 @@ package io.clusterapi.loop.move;
 public final class MoveRefused extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  MoveRefused(String message) {
+  public MoveRefused(String message) {
     super(message);
   }
 }

@@ -52,6 +52,7 @@ final class ClusterFacts {
   final String namespace;
   final String name;
   final String uid;
+  final Instant createdAt;
   final Map<String, String> labels;
   final String controlPlaneKind;
   final String controlPlaneName;
@@ -77,6 +78,8 @@ final class ClusterFacts {
     namespace = ClusterGuards.namespace(cluster);
     name = ClusterGuards.name(cluster);
     uid = cluster.at("/metadata/uid").asText();
+    JsonNode created = cluster.at("/metadata/creationTimestamp");
+    createdAt = created.isTextual() ? Instant.parse(created.asText()) : null;
     labels = LabelSelectors.labelsOf(cluster);
     controlPlaneKind = cluster.at("/spec/controlPlaneRef/kind").asText();
     controlPlaneName = cluster.at("/spec/controlPlaneRef/name").asText();

@@ -78,6 +78,7 @@ final class ClusterJudge {
     return new Row(
         cluster.namespace,
         cluster.name,
+        cluster.createdAt,
         Verdict.worst(cells.values().stream().map(Cell::verdict)),
         cells,
         List.copyOf(findings));

@@ -41,10 +41,10 @@ public record SafetyReport(
    * rely on a verdict about their clusters.
    */
   public SafetyReport withBackup(BackupStatus status, Optional<Duration> limit) {
-    BackupSafety backup = BackupSafety.judge(status, limit, checkedAt);
+    BackupSafety backup = BackupSafety.judge(status, clusters, limit, checkedAt);
     return new SafetyReport(
         limit.isPresent() ? Verdict.worst(Stream.of(verdict, backup.verdict())) : verdict,
-        backup.verdict() == Verdict.Safe
+        backup.verdict() == Verdict.Safe && backup.warnings().isEmpty()
             ? summary
             : summary + " Check the management plane's backup.",
         checkedAt,
@@ -68,11 +68,13 @@ public record SafetyReport(
   /**
    * One cluster.
    *
+   * @param createdAt null if it is unknown
    * @param findings the worst first
    */
   public record Row(
       String namespace,
       String name,
+      Instant createdAt,
       Verdict verdict,
       Map<Check, Cell> checks,
       List<Finding> findings) {}

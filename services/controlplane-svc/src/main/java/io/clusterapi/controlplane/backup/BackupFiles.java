@@ -15,12 +15,14 @@ import java.util.stream.Stream;
 /**
  * What the names in a plane's backup directory say. Pure. A backup is {@code TIME.capi}. Its {@code
  * .pending} file exists while it is written or deleted, and its {@code .sha256} file once it was
- * verified. A backup with neither was put there by someone else, like every other name.
+ * verified. A backup with neither was put there by someone else, like every other name. A backup
+ * with an {@code .extra} file was taken for new keys, outside the schedule.
  */
 record BackupFiles(Set<String> names) {
   static final String ARCHIVE = ".capi";
   static final String PENDING = ".capi.pending";
   static final String CHECKSUM = ".capi.sha256";
+  static final String EXTRA = ".capi.extra";
 
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -40,12 +42,18 @@ record BackupFiles(Set<String> names) {
         .toList();
   }
 
-  /** The verified backups beyond the newest ones. The one just taken always stays. */
+  /**
+   * The earlier extra backups, and the scheduled ones beyond the newest. The one just taken always
+   * stays, and an extra one displaces no scheduled one.
+   */
   List<Instant> expired(Instant justTaken, int keep) {
-    return verified(justTaken).stream()
-        .filter(time -> !time.equals(justTaken))
-        .skip(keep - 1L)
-        .toList();
+    List<Instant> others =
+        verified(justTaken).stream().filter(time -> !time.equals(justTaken)).toList();
+    Stream<Instant> scheduled =
+        has(justTaken, EXTRA)
+            ? Stream.empty()
+            : others.stream().filter(time -> !has(time, EXTRA)).skip(keep - 1L);
+    return Stream.concat(others.stream().filter(time -> has(time, EXTRA)), scheduled).toList();
   }
 
   List<Instant> pending() {

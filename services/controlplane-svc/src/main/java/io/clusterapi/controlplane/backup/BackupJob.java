@@ -5,6 +5,7 @@ import io.clusterapi.loop.move.MoveRefused;
 import io.clusterapi.model.archive.ArchiveWriter;
 import io.clusterapi.model.archive.BackupSession;
 import io.clusterapi.model.archive.BackupSource;
+import io.clusterapi.model.move.ClusterName;
 import io.clusterapi.model.safety.BackupStatus;
 import java.io.IOException;
 import java.time.Clock;
@@ -17,14 +18,18 @@ import java.util.Optional;
 import org.jboss.logging.Logger;
 
 /**
- * Takes a backup when the last good one is an interval old. The destination is its only record, so
- * a new leader continues the schedule. One thread runs it; any thread may read its status.
+ * Takes a backup when the last scheduled one is an interval old, and an extra one after new keys.
+ * The destination is its only record, so a new leader continues the schedule. One thread runs it;
+ * any thread may read its status.
  */
 final class BackupJob {
   private static final Logger LOG = Logger.getLogger(BackupJob.class);
   private static final Duration FIRST_RETRY = Duration.ofSeconds(15);
   private static final Duration LONGEST_RETRY = Duration.ofMinutes(15);
   private static final Duration WHILE_EMPTY = Duration.ofMinutes(1);
+
+  /** The least pause before an extra backup. A backup that takes longer pauses for as long. */
+  private static final Duration PAUSE = Duration.ofSeconds(30);
 
   /** No destination reports a deleted file, so it is listed this often. */
   private static final Duration LIST_EVERY = Duration.ofHours(1);
@@ -35,10 +40,18 @@ final class BackupJob {
   private final BackupSettings settings;
   private final BackupRepository.Destination destination;
   private final Plane plane;
+  private final Keys keys;
+  private final UnsavedKeys unsaved = new UnsavedKeys();
   private final Clock clock;
   private final long mostEntries;
   private BackupRepository repository;
   private Optional<Instant> lastGood = Optional.empty();
+  private Optional<Instant> lastScheduled = Optional.empty();
+
+  /** Whether {@link #unsaved} follows the store from the last good backup on. */
+  private boolean followsKeys;
+
+  private Instant extraAt = Instant.MIN;
   private BackupStatus.Phase phase = BackupStatus.Phase.Unread;
   private Instant ranAt = Instant.MIN;
   private Instant runAt = Instant.MIN;
@@ -48,6 +61,7 @@ final class BackupJob {
   /** Why old files stay. Unlike a failure, it causes no further backup. */
   private String undeleted;
 
+  private boolean sharesDisk;
   private volatile BackupStatus status;
 
   /** The management plane to back up. */
@@ -57,6 +71,15 @@ final class BackupJob {
     BackupSource source();
   }
 
+  /** The store of the clusters' keys. */
+  interface Keys {
+    /** A backup that begins now has at least this revision. */
+    long revision();
+
+    /** Passes on what is stored, and every later change. It may be called again. */
+    void follow(UnsavedKeys unsaved);
+  }
+
   /**
    * @param heapBytes the most that a backup may take
    */
@@ -64,24 +87,28 @@ final class BackupJob {
       BackupSettings settings,
       BackupRepository.Destination destination,
       Plane plane,
+      Keys keys,
       Clock clock,
       long heapBytes) {
     this.settings = settings;
     this.destination = destination;
     this.plane = plane;
+    this.keys = keys;
     this.clock = clock;
     this.mostEntries = heapBytes / BYTES_PER_ENTRY;
     publish();
   }
 
   BackupStatus status() {
-    return status;
+    return status.withUnsavedKeys(unsaved.clusters().stream().map(ClusterName::toString).toList());
   }
 
   /** Does no I/O unless something is due, or the clock was set back. */
   void runIfDue() {
     Instant now = clock.instant();
-    if (now.isBefore(runAt) && !now.isBefore(ranAt)) {
+    if (now.isBefore(ranAt)) {
+      extraAt = Instant.MIN;
+    } else if (now.isBefore(runAt) && (failure != null || !isExtraDue())) {
       return;
     }
     ranAt = now;
@@ -107,25 +134,67 @@ final class BackupJob {
     readLastGood();
     // A lost passphrase shows before the next backup is due.
     String passphrase = settings.passphrase();
-    if (lastGood.isEmpty() || !clock.instant().isBefore(lastGood.get().plus(settings.every()))) {
-      take(passphrase);
+    if (lastScheduled.isEmpty()
+        || !clock.instant().isBefore(lastScheduled.get().plus(settings.every()))) {
+      take(passphrase, false);
+    } else if (failure == null ? isExtraDue() : !unsaved.isEmpty()) {
+      takeExtra(passphrase);
     }
     Instant now = clock.instant();
-    return lastGood
+    return lastScheduled
         .map(last -> Collections.min(List.of(last.plus(settings.every()), now.plus(LIST_EVERY))))
         .orElse(now.plus(WHILE_EMPTY));
   }
 
   private void readLastGood() throws IOException {
-    lastGood = repository.findLastGood(clock.instant());
+    Optional<Instant> found = repository.findLastGood(clock.instant());
+    lastScheduled = repository.findLastScheduled(clock.instant());
+    sharesDisk = settings.sharesDataDisk();
+    followsKeys &= found.equals(lastGood);
+    lastGood = found;
+    if (!followsKeys) {
+      unsaved.markSaved(
+          found.isEmpty()
+              ? UnsavedKeys.Saved.NOTHING
+              : new UnsavedKeys.Saved(repository.readRevision(found.get()), found.get()));
+      keys.follow(unsaved);
+      followsKeys = true;
+    }
     if (phase == BackupStatus.Phase.Unread) {
       phase = BackupStatus.Phase.Active;
     }
     publish();
   }
 
-  private void take(String passphrase) throws IOException {
-    Instant takenAt = clock.instant().truncatedTo(ChronoUnit.SECONDS);
+  private boolean isExtraDue() {
+    Instant now = clock.instant();
+    // The last backup may be another leader's, and two backups cannot have the same name.
+    return !unsaved.isEmpty()
+        && !now.isBefore(extraAt)
+        && lastGood.filter(last -> now.isBefore(last.plus(PAUSE))).isEmpty();
+  }
+
+  /** A move brings new keys, and allows no backup until it ends. That is no failure. */
+  private void takeExtra(String passphrase) throws IOException {
+    try {
+      take(passphrase, true);
+    } catch (MoveRefused moving) {
+      LOG.debugf("the backup of new keys waits: %s", moving.getMessage());
+    }
+  }
+
+  private void take(String passphrase, boolean extra) throws IOException {
+    Instant start = clock.instant();
+    try {
+      take(passphrase, extra, start.truncatedTo(ChronoUnit.SECONDS));
+    } finally {
+      Instant end = clock.instant();
+      extraAt = end.plus(Collections.max(List.of(PAUSE, Duration.between(start, end))));
+    }
+  }
+
+  private void take(String passphrase, boolean extra, Instant takenAt) throws IOException {
+    long revision = keys.revision();
     try (BackupSession session = new BackupSession(plane.source())) {
       BackupSession.Contents contents = session.list(mostEntries);
       // A plane that waits for a restore must not offer an empty backup as the newest one.
@@ -135,8 +204,11 @@ final class BackupJob {
       }
       phase = BackupStatus.Phase.Active;
       check(contents);
-      store(session, takenAt, new ArchiveWriter(passphrase));
+      store(session, takenAt, extra, new ArchiveWriter(passphrase));
+      repository.writeRevision(takenAt, revision);
       lastGood = Optional.of(takenAt);
+      lastScheduled = extra ? lastScheduled : lastGood;
+      unsaved.markSaved(new UnsavedKeys.Saved(revision, takenAt));
       LOG.infof(
           "backed up the management plane to %s (clusters: %d, objects: %d)",
           locate(takenAt), contents.clusters(), contents.objects());
@@ -163,11 +235,11 @@ final class BackupJob {
     }
   }
 
-  private void store(BackupSession session, Instant takenAt, ArchiveWriter writer)
+  private void store(BackupSession session, Instant takenAt, boolean extra, ArchiveWriter writer)
       throws IOException {
     cleanUp();
     try {
-      repository.add(takenAt, writer, out -> session.write(writer, out, takenAt));
+      repository.add(takenAt, extra, writer, out -> session.write(writer, out, takenAt));
     } finally {
       cleanUp();
     }
@@ -207,6 +279,8 @@ final class BackupJob {
             settings.every().toSeconds(),
             lastGood.orElse(null),
             lastGood.map(this::locate).orElse(null),
-            failure == null ? undeleted : failure);
+            failure == null ? undeleted : failure,
+            List.of(),
+            sharesDisk);
   }
 }

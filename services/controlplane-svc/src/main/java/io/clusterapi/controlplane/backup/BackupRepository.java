@@ -2,6 +2,7 @@ package io.clusterapi.controlplane.backup;
 
 import static io.clusterapi.controlplane.backup.BackupFiles.ARCHIVE;
 import static io.clusterapi.controlplane.backup.BackupFiles.CHECKSUM;
+import static io.clusterapi.controlplane.backup.BackupFiles.EXTRA;
 import static io.clusterapi.controlplane.backup.BackupFiles.PENDING;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -9,9 +10,13 @@ import io.clusterapi.controlplane.storage.ObjectStore;
 import io.clusterapi.model.archive.ArchiveWriter;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jboss.logging.Logger;
 
 /**
@@ -22,11 +27,17 @@ final class BackupRepository {
   private static final Logger LOG = Logger.getLogger(BackupRepository.class);
   private static final int CHECKSUM_LENGTH = 64;
 
+  /** This file names the newest backup, and the revision up to which it has the keys. */
+  private static final String REVISION = "revision";
+
+  private static final Pattern REVISION_LINE = Pattern.compile("(\\S+) (\\d{1,18})\n");
+  private static final int REVISION_LENGTH = 64;
+
   private final Destination destination;
   private final String directory;
 
-  /** The newest backup that this process has read back. Null before the first. */
-  private Instant checked;
+  /** The backups that this process has read back. */
+  private final Set<Instant> checked = new HashSet<>();
 
   interface Destination {
     ObjectStore open() throws IOException;
@@ -44,23 +55,65 @@ final class BackupRepository {
   /** The newest backup that matches its checksum. A process reads a good file only once. */
   Optional<Instant> findLastGood(Instant now) throws IOException {
     try (ObjectStore store = destination.open()) {
-      for (Instant takenAt : list(store).verified(now)) {
-        if (takenAt.equals(checked) || isIntact(store, takenAt)) {
-          checked = takenAt;
-          return Optional.of(takenAt);
-        }
+      return findGood(store, list(store).verified(now), any -> true);
+    }
+  }
+
+  Optional<Instant> findLastScheduled(Instant now) throws IOException {
+    try (ObjectStore store = destination.open()) {
+      BackupFiles files = list(store);
+      return findGood(store, files.verified(now), time -> !files.has(time, EXTRA));
+    }
+  }
+
+  private Optional<Instant> findGood(
+      ObjectStore store, List<Instant> verified, Predicate<Instant> wanted) throws IOException {
+    checked.retainAll(verified);
+    for (Instant takenAt : verified) {
+      if (wanted.test(takenAt) && (checked.contains(takenAt) || isIntact(store, takenAt))) {
+        checked.add(takenAt);
+        return Optional.of(takenAt);
       }
-      return Optional.empty();
+    }
+    return Optional.empty();
+  }
+
+  /** 0 for an earlier backup than the newest, and for one of release 0.7. */
+  long readRevision(Instant takenAt) throws IOException {
+    try (ObjectStore store = destination.open()) {
+      if (!list(store).names().contains(REVISION)) {
+        return 0;
+      }
+      Matcher line =
+          REVISION_LINE.matcher(
+              new String(store.readStart(directory + REVISION, REVISION_LENGTH), UTF_8));
+      return line.matches() && line.group(1).equals(BackupFiles.name(takenAt, ARCHIVE))
+          ? Long.parseLong(line.group(2))
+          : 0;
+    }
+  }
+
+  /** Spares the next leader an extra backup, so a failure is only logged. */
+  void writeRevision(Instant takenAt, long revision) {
+    String line = BackupFiles.name(takenAt, ARCHIVE) + " " + revision + "\n";
+    try (ObjectStore store = destination.open()) {
+      store.put(directory + REVISION, out -> out.write(line.getBytes(UTF_8)));
+    } catch (IOException e) {
+      LOG.warnf("cannot write %s%s: %s", directory, REVISION, e.getMessage());
     }
   }
 
   /** Stores a backup and reads it back. Whatever the outcome, {@link #cleanUp} must follow. */
-  void add(Instant takenAt, ArchiveWriter writer, ObjectStore.Content content) throws IOException {
+  void add(Instant takenAt, boolean extra, ArchiveWriter writer, ObjectStore.Content content)
+      throws IOException {
     try (ObjectStore store = destination.open()) {
       if (list(store).has(takenAt, ARCHIVE)) {
         throw new IOException(path(takenAt) + " exists, and a backup never replaces a file");
       }
       store.put(path(takenAt, PENDING), out -> {});
+      if (extra) {
+        store.put(path(takenAt, EXTRA), out -> {});
+      }
       store.put(path(takenAt), content);
       // The format of sha256sum.
       String line =
@@ -69,7 +122,7 @@ final class BackupRepository {
               + BackupFiles.name(takenAt, ARCHIVE)
               + "\n";
       store.put(path(takenAt, CHECKSUM), out -> out.write(line.getBytes(UTF_8)));
-      checked = takenAt;
+      checked.add(takenAt);
     }
   }
 
@@ -98,7 +151,7 @@ final class BackupRepository {
   }
 
   private void delete(ObjectStore store, Instant takenAt) throws IOException {
-    for (String suffix : List.of(CHECKSUM, ARCHIVE, PENDING)) {
+    for (String suffix : List.of(CHECKSUM, ARCHIVE, EXTRA, PENDING)) {
       store.delete(path(takenAt, suffix));
     }
   }

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.http.InternalCall;
 import io.clusterapi.loop.leadership.Leadership;
+import io.clusterapi.loop.persistence.Commits;
+import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.safety.BackupStatus;
 import io.micrometer.core.instrument.Gauge;
@@ -45,6 +47,8 @@ class BackupScheduler implements InternalCall {
   BackupScheduler(
       Config config,
       PlaneServices plane,
+      ResourceStore store,
+      Commits commits,
       Leadership leadership,
       Vertx vertx,
       Clock clock,
@@ -55,7 +59,12 @@ class BackupScheduler implements InternalCall {
             .map(
                 settings ->
                     new BackupJob(
-                        settings, new BackupDestination(settings, vertx), plane, clock, heapBytes));
+                        settings,
+                        new BackupDestination(settings, vertx),
+                        plane,
+                        new StoredKeys(store, commits),
+                        clock,
+                        heapBytes));
     this.leadership = leadership;
     this.clock = clock;
     this.metrics = metrics;

@@ -9,6 +9,7 @@ import io.clusterapi.model.operations.SnapshotStoreSpec;
 import io.clusterapi.schemas.WrongSetting;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -23,13 +24,16 @@ import org.eclipse.microprofile.config.Config;
  * The operator's settings for scheduled backups. Exactly one of directory and bucket is present.
  *
  * @param keep the number of verified backups to keep
+ * @param dataDirectory of the database, if it runs on this server
  */
 record BackupSettings(
     Duration every,
     int keep,
     FileSetting passphraseFile,
     Optional<Path> directory,
-    Optional<Bucket> bucket) {
+    Optional<Bucket> bucket,
+    Optional<Path> dataDirectory) {
+  private static final String DATA_DIRECTORY = "capi.data-directory";
   private static final String PREFIX = "capi.backup.";
   private static final String DIRECTORY = PREFIX + "directory";
   private static final String PASSPHRASE = PREFIX + "passphrase-file";
@@ -95,7 +99,20 @@ record BackupSettings(
             parseCount(KEEP.in(values)),
             file(values, PASSPHRASE),
             ofS3.isPresent() ? Optional.empty() : Optional.of(file(values, DIRECTORY).path()),
-            ofS3.map(any -> parseBucket(values))));
+            ofS3.map(any -> parseBucket(values)),
+            config.getOptionalValue(DATA_DIRECTORY, String.class).map(Path::of)));
+  }
+
+  /** Whether the backups are known to be on the file system of the database. */
+  boolean sharesDataDisk() {
+    try {
+      return directory.isPresent()
+          && dataDirectory.isPresent()
+          && Files.getAttribute(directory.get(), "unix:dev")
+              .equals(Files.getAttribute(dataDirectory.get(), "unix:dev"));
+    } catch (IOException | UnsupportedOperationException unknown) {
+      return false;
+    }
   }
 
   String passphrase() {

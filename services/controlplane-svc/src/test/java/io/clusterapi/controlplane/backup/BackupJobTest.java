@@ -105,7 +105,8 @@ class BackupJobTest {
 
   private BackupJob job(long heapBytes) {
     BackupSettings settings = BackupSettingsTest.read(settings()).orElseThrow();
-    return new BackupJob(settings, new BackupDestination(settings, null), plane, clock, heapBytes);
+    return new BackupJob(
+        settings, new BackupDestination(settings, null), plane, new TestKeys(), clock, heapBytes);
   }
 
   private String settings() {

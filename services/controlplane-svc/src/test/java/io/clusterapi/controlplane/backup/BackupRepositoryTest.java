@@ -121,7 +121,7 @@ class BackupRepositoryTest {
       session.list(Long.MAX_VALUE);
       session.write(WRITER, file, at(hour));
     }
-    repository.add(at(hour), WRITER, out -> out.write(damage.apply(file.toByteArray())));
+    repository.add(at(hour), false, WRITER, out -> out.write(damage.apply(file.toByteArray())));
   }
 
   private BackupRepository repository() {

@@ -25,6 +25,9 @@ final class GeneratedPlane implements BackupJob.Plane, RemoteBackups.Transport {
   int openMoments;
   int attempts;
 
+  /** Runs when a backup has begun. */
+  Runnable duringBackup = () -> {};
+
   GeneratedPlane(int clusters) {
     this.clusters = clusters;
   }
@@ -37,6 +40,7 @@ final class GeneratedPlane implements BackupJob.Plane, RemoteBackups.Transport {
             settings,
             new BackupDestination(settings, null),
             new GeneratedPlane(Integer.parseInt(arguments[1])),
+            new TestKeys(),
             Clock.systemUTC(),
             Long.MAX_VALUE);
     job.runIfDue();
@@ -51,6 +55,7 @@ final class GeneratedPlane implements BackupJob.Plane, RemoteBackups.Transport {
   @Override
   public BackupSource source() {
     attempts++;
+    duringBackup.run();
     return new BackupSource(
         "0.7.0", Map.of(), Map.of(Owner.CLUSTER, new RemoteBackups(this)), owner -> false);
   }
