@@ -2,18 +2,28 @@ package io.clusterapi.schemas;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.InvalidConfigurationException;
+import org.apache.kafka.common.errors.InvalidPartitionsException;
+import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.TopicExistsException;
 
 /**
@@ -30,6 +40,8 @@ public final class TopicCreation {
   // A manifest of 2 MiB with its key and headers. A slightly larger manifest gets a result too.
   private static final String LARGEST_SUBMISSION = Integer.toString(3 << 20);
   private static final String LARGEST_DEAD_SUBMISSION = Integer.toString(4 << 20);
+
+  private static final int MOST_NAMED = 5;
 
   private final String servers;
   private final int partitions;
@@ -69,34 +81,150 @@ public final class TopicCreation {
   public static int createMissing(
       Admin admin, ToIntFunction<String> partitions, short replication, Duration timeout)
       throws TimeoutException, ExecutionException, InterruptedException {
+    List<NewTopic> wanted = describeAll(KafkaPrefix.NONE, partitions, replication);
+    return createMissing(admin, wanted, Set.of(), timeout);
+  }
+
+  /**
+   * Creates those of the topics that Kafka lacks.
+   *
+   * @param wanted by their names in Kafka
+   * @param optional the names of those that may stay missing if Kafka rejects them
+   * @throws WrongSetting if Kafka rejects any other, or hides it for lack of an ACL
+   */
+  public static int createMissing(
+      Admin admin, List<NewTopic> wanted, Set<String> optional, Duration timeout)
+      throws TimeoutException, ExecutionException, InterruptedException {
     int millis = (int) timeout.toMillis();
     Set<String> existing = admin.listTopics().names().get(millis, TimeUnit.MILLISECONDS);
-    Map<String, Map<String, String>> wanted = settingsByTopic();
-    wanted.keySet().removeAll(existing);
-    List<NewTopic> missing = new ArrayList<>();
-    wanted.forEach(
-        (name, settings) ->
-            missing.add(
-                new NewTopic(
-                        name,
-                        name.equals(Topics.SCHEMAS) ? 1 : partitions.applyAsInt(name),
-                        replication)
-                    .configs(settings)));
+    List<NewTopic> missing = wanted.stream().filter(one -> !existing.contains(one.name())).toList();
+    Map<String, KafkaFuture<Void>> results = admin.createTopics(missing).values();
+    List<String> denied = new ArrayList<>();
     int created = 0;
-    for (var result : admin.createTopics(missing).values().entrySet()) {
+    for (NewTopic topic : missing) {
       try {
-        created += awaitOne(result.getValue(), millis) ? 1 : 0;
+        created += awaitOne(results.get(topic.name()), millis) ? 1 : 0;
       } catch (ExecutionException e) {
-        if (e.getCause() instanceof AuthorizationException) {
-          throw new WrongSetting(
-              "Kafka does not let this service create topics, and these are missing: %s. Create them, those for states and schemas with cleanup.policy=compact, or grant its user Create on topics capi.*"
-                  .formatted(String.join(", ", wanted.keySet())),
-              e);
+        if (!(e.getCause() instanceof AuthorizationException) && !isRejectedSetting(e.getCause())) {
+          throw e;
         }
-        throw e;
+        if (optional.contains(topic.name())) {
+          continue;
+        }
+        if (isRejectedSetting(e.getCause())) {
+          throw explainRejection(topic, e.getCause());
+        }
+        denied.add(topic.name());
       }
     }
+    if (!denied.isEmpty()) {
+      throw explainDenial(admin, denied, millis);
+    }
     return created;
+  }
+
+  /**
+   * Asks whether Kafka would create a topic.
+   *
+   * @throws WrongSetting if it would not
+   */
+  public static void validate(Admin admin, NewTopic topic, Duration timeout)
+      throws TimeoutException, ExecutionException, InterruptedException {
+    int millis = (int) timeout.toMillis();
+    CreateTopicsOptions options = new CreateTopicsOptions().validateOnly(true);
+    try {
+      awaitOne(admin.createTopics(List.of(topic), options).all(), millis);
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof AuthorizationException) {
+        throw explainDenial(admin, List.of(topic.name()), millis);
+      }
+      if (isRejectedSetting(e.getCause())) {
+        throw explainRejection(topic, e.getCause());
+      }
+      throw e;
+    }
+  }
+
+  /**
+   * All topics of the project, by their names in Kafka.
+   *
+   * @param partitions for a name without the prefix
+   */
+  public static List<NewTopic> describeAll(
+      KafkaPrefix prefix, ToIntFunction<String> partitions, short replication) {
+    List<NewTopic> topics = new ArrayList<>();
+    settingsByTopic()
+        .forEach(
+            (name, settings) -> {
+              int count = name.equals(Topics.SCHEMAS) ? 1 : partitions.applyAsInt(name);
+              topics.add(new NewTopic(prefix.add(name), count, replication).configs(settings));
+            });
+    return topics;
+  }
+
+  /**
+   * The topics that a process can do without: the commands of providers, which need not be
+   * installed, and their dead letters.
+   *
+   * @param needed the exceptions, such as a provider's own topic
+   */
+  public static Set<String> optionalTopics(Collection<Topic> needed) {
+    return Topics.ALL.stream()
+        .filter(topic -> topic.name().startsWith("capi.provisioning.") && !needed.contains(topic))
+        .flatMap(topic -> Stream.of(topic.name(), topic.deadLetters()))
+        .collect(Collectors.toSet());
+  }
+
+  /** Whether Kafka or its policy rejects a topic's settings. The subtypes mean other things. */
+  public static boolean isRejectedSetting(Throwable failure) {
+    return failure instanceof PolicyViolationException
+        || failure instanceof InvalidPartitionsException
+        || (failure != null && failure.getClass() == InvalidConfigurationException.class);
+  }
+
+  private static WrongSetting explainRejection(NewTopic topic, Throwable cause) {
+    return new WrongSetting(
+        "Kafka rejects the settings of the topic %s (%d partitions, %s): %s. Change capi.kafka.partitions, capi.kafka.replication or the broker's policy, or create the topics yourself with settings that it accepts. To list them: capi topics"
+            .formatted(
+                topic.name(),
+                topic.numPartitions(),
+                new TreeMap<>(topic.configs()),
+                String.valueOf(cause.getMessage()).replaceAll("\\.$", "")),
+        cause);
+  }
+
+  /** Kafka leaves a topic without an ACL out of its list, as if it did not exist. */
+  private static WrongSetting explainDenial(Admin admin, List<String> denied, int millis)
+      throws TimeoutException, InterruptedException {
+    Map<String, KafkaFuture<TopicDescription>> found =
+        admin.describeTopics(denied).topicNameValues();
+    List<String> hidden = new ArrayList<>();
+    List<String> absent = new ArrayList<>();
+    for (String name : denied) {
+      try {
+        found.get(name).get(millis, TimeUnit.MILLISECONDS);
+      } catch (ExecutionException e) {
+        (e.getCause() instanceof AuthorizationException ? hidden : absent).add(name);
+      }
+    }
+    if (!hidden.isEmpty()) {
+      return new WrongSetting(
+          "An ACL is missing: Kafka does not let this service describe %s. Check capi.kafka.prefix, and grant the ACLs that this command lists: capi topics"
+              .formatted(abbreviate(hidden)));
+    }
+    if (absent.isEmpty()) {
+      throw new TimeoutException("the topics or their ACLs have just changed");
+    }
+    return new WrongSetting(
+        "Kafka does not let this service create topics, and these are missing: %s. Grant its user Create, or create the topics with the settings that this command lists: capi topics"
+            .formatted(abbreviate(absent)));
+  }
+
+  private static String abbreviate(List<String> names) {
+    return names.size() <= MOST_NAMED
+        ? String.join(", ", names)
+        : "%s and %d more"
+            .formatted(String.join(", ", names.subList(0, MOST_NAMED)), names.size() - MOST_NAMED);
   }
 
   /** All topics of the project, each with the settings that it is created with. */
@@ -124,7 +252,7 @@ public final class TopicCreation {
   }
 
   /** Returns false when another process has created the topic. */
-  private static boolean awaitOne(org.apache.kafka.common.KafkaFuture<Void> creation, int millis)
+  private static boolean awaitOne(KafkaFuture<Void> creation, int millis)
       throws TimeoutException, ExecutionException, InterruptedException {
     try {
       creation.get(millis, TimeUnit.MILLISECONDS);

@@ -1,18 +1,21 @@
 package io.clusterapi.mirror;
 
+import io.clusterapi.schemas.KafkaPrefix;
 import io.clusterapi.schemas.Topic;
+import io.clusterapi.schemas.TopicCreation;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
-import org.apache.kafka.common.errors.TopicExistsException;
 
 /** Creates the topics of the copies. */
-final class CopyTopics {
+public final class CopyTopics {
   /** Larger than any record that the original takes. */
   static final int LARGEST_RECORD = 4 << 20;
 
@@ -21,32 +24,27 @@ final class CopyTopics {
   private CopyTopics() {}
 
   /** Each has the partitions, the replicas and the clean-up policy of its original. Blocks. */
-  static void createMissing(Admin admin, List<Topic> topics)
-      throws ExecutionException, InterruptedException {
-    Set<String> existing = admin.listTopics().names().get();
-    List<Topic> missing =
-        topics.stream()
-            .filter(topic -> !existing.contains(MirrorSettings.copyOf(topic.name())))
-            .toList();
+  static void createMissing(Admin admin, KafkaPrefix prefix, List<Topic> topics)
+      throws ExecutionException, InterruptedException, TimeoutException {
     Map<String, TopicDescription> originals =
-        admin.describeTopics(missing.stream().map(Topic::name).toList()).allTopicNames().get();
-    List<NewTopic> copies =
-        missing.stream().map(topic -> describeCopy(topic, originals.get(topic.name()))).toList();
-    for (var creation : admin.createTopics(copies).values().values()) {
-      try {
-        creation.get();
-      } catch (ExecutionException e) {
-        if (!(e.getCause() instanceof TopicExistsException)) {
-          throw e;
-        }
-      }
+        admin
+            .describeTopics(topics.stream().map(Topic::name).map(prefix::add).toList())
+            .allTopicNames()
+            .get();
+    List<NewTopic> copies = new ArrayList<>();
+    for (Topic topic : topics) {
+      var partitions = originals.get(prefix.add(topic.name())).partitions();
+      short replicas = (short) partitions.get(0).replicas().size();
+      copies.add(describeCopy(topic, prefix, partitions.size(), replicas));
     }
+    TopicCreation.createMissing(admin, copies, Set.of(), Duration.ofMinutes(1));
   }
 
-  private static NewTopic describeCopy(Topic topic, TopicDescription original) {
-    short replicas = (short) original.partitions().get(0).replicas().size();
+  /** The copy of a topic, by its name in Kafka. */
+  public static NewTopic describeCopy(
+      Topic topic, KafkaPrefix prefix, int partitions, short replicas) {
     String retention = topic.kind() == Topic.Kind.STATE ? "delete.retention.ms" : "retention.ms";
-    return new NewTopic(MirrorSettings.copyOf(topic.name()), original.partitions().size(), replicas)
+    return new NewTopic(prefix.add(MirrorSettings.copyOf(topic.name())), partitions, replicas)
         .configs(
             Map.of(
                 "cleanup.policy",

@@ -1,7 +1,9 @@
 package io.clusterapi.mirror;
 
+import io.clusterapi.schemas.KafkaPrefix;
 import io.clusterapi.schemas.Topics;
 import io.clusterapi.schemas.kafka.DeadLetterHeaders;
+import io.clusterapi.schemas.kafka.PrefixedClients;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -9,7 +11,6 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.logging.Logger;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.RetriableException;
@@ -20,6 +21,11 @@ final class FatalRecords {
   private static final Logger LOG = Logger.getLogger(FatalRecords.class.getName());
 
   private final List<ProducerRecord<byte[], byte[]>> letters = new ArrayList<>();
+  private final KafkaPrefix prefix;
+
+  FatalRecords(KafkaPrefix prefix) {
+    this.prefix = prefix;
+  }
 
   void add(ConsumerRecord<byte[], byte[]> record, String reason) {
     letters.add(
@@ -28,7 +34,7 @@ final class FatalRecords {
             null,
             record.key(),
             record.value(),
-            DeadLetterHeaders.of(record, "mirror: " + reason)));
+            DeadLetterHeaders.of(record, "mirror: " + reason, prefix)));
   }
 
   void addAll(FatalRecords others) {
@@ -47,7 +53,8 @@ final class FatalRecords {
     Map<String, Object> properties = new HashMap<>(client);
     properties.put(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, CopyTopics.LARGEST_RECORD);
     try (var producer =
-        new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer())) {
+        PrefixedClients.producer(
+            properties, new ByteArraySerializer(), new ByteArraySerializer())) {
       for (ProducerRecord<byte[], byte[]> letter : letters) {
         try {
           producer.send(letter).get();
@@ -57,7 +64,7 @@ final class FatalRecords {
           }
           LOG.warning(
               "The mirror cannot copy a record to %s: %s"
-                  .formatted(letter.topic(), e.getCause().getMessage()));
+                  .formatted(prefix.add(letter.topic()), e.getCause().getMessage()));
         }
       }
     }

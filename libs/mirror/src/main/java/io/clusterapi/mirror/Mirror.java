@@ -1,11 +1,16 @@
 package io.clusterapi.mirror;
 
 import io.clusterapi.schemas.EventCodec;
+import io.clusterapi.schemas.KafkaPrefix;
 import io.clusterapi.schemas.KnownSchemas;
 import io.clusterapi.schemas.Topic;
 import io.clusterapi.schemas.Topics;
+import io.clusterapi.schemas.WrongSetting;
+import io.clusterapi.schemas.kafka.ConsumerGroups;
 import io.clusterapi.schemas.kafka.CrashGuard;
+import io.clusterapi.schemas.kafka.KafkaRefusal;
 import io.clusterapi.schemas.kafka.LeaderEpochs;
+import io.clusterapi.schemas.kafka.PrefixedClients;
 import io.clusterapi.schemas.kafka.SchemaTopic;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,12 +28,12 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.logging.Logger;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -42,7 +47,6 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  */
 public final class Mirror implements AutoCloseable {
   private static final Logger LOG = Logger.getLogger(Mirror.class.getName());
-  private static final String GROUP = "gateway-mirror";
   private static final Duration POLL = Duration.ofSeconds(5);
   private static final Duration PAUSE = Duration.ofSeconds(2);
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -56,7 +60,7 @@ public final class Mirror implements AutoCloseable {
   private final AtomicLong skipped = new AtomicLong();
   private final AtomicLong failures = new AtomicLong();
   private final Set<String> logged = new HashSet<>();
-  private volatile KafkaConsumer<byte[], byte[]> polling;
+  private volatile Consumer<byte[], byte[]> polling;
 
   /**
    * @param client properties of Kafka clients
@@ -65,7 +69,7 @@ public final class Mirror implements AutoCloseable {
     this.client = new HashMap<>(client);
     this.client.remove(ConsumerConfig.GROUP_ID_CONFIG);
     this.settings = settings;
-    this.format = new WireFormat(new Registry(settings));
+    this.format = new WireFormat(new Registry(settings), KafkaPrefix.of(client));
     thread.setDaemon(true);
   }
 
@@ -95,7 +99,11 @@ public final class Mirror implements AutoCloseable {
         } catch (RuntimeException | ExecutionException | TimeoutException e) {
           if (closed.getCount() > 0) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
-            report("Kafka failed: " + Objects.toString(cause.getMessage(), "no answer in time"));
+            WrongSetting wrong = KafkaRefusal.explain(e, client);
+            report(
+                wrong != null
+                    ? wrong.getMessage()
+                    : "Kafka failed: " + Objects.toString(cause.getMessage(), "no answer in time"));
           }
         }
       } while (!closed.await(PAUSE.toMillis(), TimeUnit.MILLISECONDS));
@@ -117,7 +125,7 @@ public final class Mirror implements AutoCloseable {
   /** After a failure, new clients go on from the committed offsets. */
   private void connectAndCopy() throws ExecutionException, TimeoutException, InterruptedException {
     try (Admin admin = Admin.create(client)) {
-      CopyTopics.createMissing(admin, settings.topics());
+      CopyTopics.createMissing(admin, KafkaPrefix.of(client), settings.topics());
     }
     try (var consumer = openConsumer()) {
       polling = consumer;
@@ -133,8 +141,7 @@ public final class Mirror implements AutoCloseable {
     }
   }
 
-  private void copyUntilClosed(
-      KafkaConsumer<byte[], byte[]> consumer, KafkaProducer<byte[], byte[]> producer)
+  private void copyUntilClosed(Consumer<byte[], byte[]> consumer, Producer<byte[], byte[]> producer)
       throws ExecutionException, TimeoutException, InterruptedException {
     long resumeAt = System.nanoTime();
     while (closed.getCount() > 0) {
@@ -178,21 +185,21 @@ public final class Mirror implements AutoCloseable {
   private final class Batch {
     private final List<ProducerRecord<byte[], byte[]>> copies = new ArrayList<>();
     private final Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
-    private final FatalRecords fatal = new FatalRecords();
+    private final FatalRecords fatal = new FatalRecords(KafkaPrefix.of(client));
     private int unreadable;
 
     /** Adds all records of a partition, or none. */
     void add(
         TopicPartition partition,
         List<ConsumerRecord<byte[], byte[]>> records,
-        KafkaProducer<byte[], byte[]> producer)
+        Producer<byte[], byte[]> producer)
         throws Registry.Failure, InterruptedException {
       Topic topic = Topics.named(partition.topic());
       String copy = MirrorSettings.copyOf(topic.name());
       // A copy that somebody else has created may have fewer partitions.
       int number = partition.partition() % producer.partitionsFor(copy).size();
       List<ProducerRecord<byte[], byte[]>> converted = new ArrayList<>();
-      FatalRecords found = new FatalRecords();
+      FatalRecords found = new FatalRecords(KafkaPrefix.of(client));
       String reason = "";
       for (ConsumerRecord<byte[], byte[]> record : records) {
         try {
@@ -220,7 +227,7 @@ public final class Mirror implements AutoCloseable {
       offsets.put(partition, new OffsetAndMetadata(last.offset() + 1, last.leaderEpoch(), ""));
     }
 
-    void commit(KafkaConsumer<byte[], byte[]> consumer, KafkaProducer<byte[], byte[]> producer) {
+    void commit(Consumer<byte[], byte[]> consumer, Producer<byte[], byte[]> producer) {
       if (offsets.isEmpty()) {
         return;
       }
@@ -243,33 +250,35 @@ public final class Mirror implements AutoCloseable {
     }
   }
 
-  private KafkaConsumer<byte[], byte[]> openConsumer() {
+  private Consumer<byte[], byte[]> openConsumer() {
     Map<String, Object> properties = new HashMap<>(client);
-    properties.put(ConsumerConfig.GROUP_ID_CONFIG, GROUP);
+    properties.put(ConsumerConfig.GROUP_ID_CONFIG, ConsumerGroups.MIRROR);
     properties.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
     properties.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
     properties.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
     properties.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
     properties.put(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, CopyTopics.LARGEST_RECORD);
     properties.put(ConsumerConfig.SESSION_TIMEOUT_MS_CONFIG, (int) TIMEOUT.toMillis());
-    return new KafkaConsumer<>(
+    return PrefixedClients.consumer(
         properties, new ByteArrayDeserializer(), new ByteArrayDeserializer());
   }
 
-  private KafkaProducer<byte[], byte[]> openProducer() {
+  private Producer<byte[], byte[]> openProducer() {
     Map<String, Object> properties = new HashMap<>(client);
     // The consumer group fences a former owner of a partition, so the ID need not be stable.
-    properties.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, GROUP + "-" + UUID.randomUUID());
+    properties.put(
+        ProducerConfig.TRANSACTIONAL_ID_CONFIG, ConsumerGroups.MIRROR + "-" + UUID.randomUUID());
     properties.put(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, 2 * (int) TIMEOUT.toMillis());
     properties.put(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, CopyTopics.LARGEST_RECORD);
-    return new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer());
+    return PrefixedClients.producer(
+        properties, new ByteArraySerializer(), new ByteArraySerializer());
   }
 
   /** Ends within two seconds. A transaction that is cut off is repeated by the next process. */
   @Override
   public void close() {
     closed.countDown();
-    KafkaConsumer<byte[], byte[]> consumer = polling;
+    Consumer<byte[], byte[]> consumer = polling;
     if (consumer != null) {
       consumer.wakeup();
     }

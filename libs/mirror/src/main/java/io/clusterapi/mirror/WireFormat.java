@@ -1,6 +1,7 @@
 package io.clusterapi.mirror;
 
 import io.clusterapi.schemas.EventCodec;
+import io.clusterapi.schemas.KafkaPrefix;
 import io.clusterapi.schemas.Topic;
 import io.clusterapi.schemas.kafka.CrashGuard;
 import java.nio.ByteBuffer;
@@ -13,8 +14,10 @@ final class WireFormat {
 
   private final EventCodec codec = new EventCodec();
   private final Registry registry;
+  private final KafkaPrefix prefix;
 
-  WireFormat(Registry registry) {
+  WireFormat(Registry registry, KafkaPrefix prefix) {
+    this.prefix = prefix;
     this.registry = registry;
   }
 
@@ -32,7 +35,9 @@ final class WireFormat {
     if (!topic.records().contains(type)) {
       throw new EventCodec.UnreadableEvent("the record belongs to another topic");
     }
-    int id = registry.register(MirrorSettings.copyOf(topic.name()), codec.findWriter(value));
+    // Clients derive the subject from the name in Kafka.
+    int id =
+        registry.register(prefix.add(MirrorSettings.copyOf(topic.name())), codec.findWriter(value));
     int length = value.length - OWN_HEADER;
     return ByteBuffer.allocate(REGISTRY_HEADER + length)
         .put((byte) 0)

@@ -1,5 +1,6 @@
 package io.clusterapi.schemas.kafka;
 
+import io.clusterapi.schemas.KafkaPrefix;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -34,7 +35,7 @@ public final class ConsumerLag {
 
   /**
    * Counts the records after the committed offsets, by group and topic. A group has only the topics
-   * from which it has ever committed. Blocks.
+   * from which it has ever committed. No name has the prefix. Blocks.
    *
    * @throws TimeoutException when the broker does not answer in time
    * @throws ExecutionException when it refuses
@@ -49,11 +50,11 @@ public final class ConsumerLag {
     }
   }
 
-  private static Map<String, Map<String, Long>> read(
-      Admin admin, Collection<String> groups, long deadline)
+  private Map<String, Map<String, Long>> read(Admin admin, Collection<String> groups, long deadline)
       throws TimeoutException, ExecutionException, InterruptedException {
+    KafkaPrefix prefix = KafkaPrefix.of(client);
     Map<String, ListConsumerGroupOffsetsSpec> asked = new HashMap<>();
-    groups.forEach(group -> asked.put(group, new ListConsumerGroupOffsetsSpec()));
+    groups.forEach(group -> asked.put(prefix.add(group), new ListConsumerGroupOffsetsSpec()));
     Map<String, Map<TopicPartition, OffsetAndMetadata>> committed =
         await(admin.listConsumerGroupOffsets(asked).all(), deadline);
     Set<String> topics = new HashSet<>();
@@ -77,8 +78,8 @@ public final class ConsumerLag {
               long from =
                   Math.max(starts.get(partition).offset(), taken == null ? 0 : taken.offset());
               long behind = Math.max(0, ends.get(partition).offset() - from);
-              lag.computeIfAbsent(group, absent -> new TreeMap<>())
-                  .merge(partition.topic(), behind, Long::sum);
+              lag.computeIfAbsent(prefix.remove(group), absent -> new TreeMap<>())
+                  .merge(prefix.remove(partition.topic()), behind, Long::sum);
             }
           }
         });

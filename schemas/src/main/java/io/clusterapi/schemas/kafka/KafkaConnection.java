@@ -1,5 +1,6 @@
 package io.clusterapi.schemas.kafka;
 
+import io.clusterapi.schemas.KafkaPrefix;
 import io.clusterapi.schemas.WrongSetting;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,6 +50,10 @@ public final class KafkaConnection {
   }
 
   private void build() {
+    KafkaPrefix names = KafkaPrefix.read(settings);
+    if (!names.isEmpty()) {
+      properties.put(KafkaPrefix.SETTING, names.value());
+    }
     get(PREFIX + "bootstrap-servers")
         .ifPresent(servers -> properties.put("bootstrap.servers", servers));
     Optional<String> ca = get(PREFIX + "tls.ca");

@@ -1,21 +1,25 @@
 package io.clusterapi.schemas.kafka;
 
+import io.clusterapi.schemas.TopicCreation;
 import io.clusterapi.schemas.WrongSetting;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import javax.security.auth.login.LoginException;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnsupportedSaslMechanismException;
 import org.apache.kafka.common.security.oauthbearer.JwtRetrieverException;
 
 /** Finds the setting that causes a failure of Kafka's client. */
-final class KafkaRefusal {
+public final class KafkaRefusal {
   private static final Pattern UNRESOLVED =
       Pattern.compile("No resolvable bootstrap urls|Unknown host in bootstrap");
   private static final Pattern NO_ANSWER =
@@ -53,7 +57,7 @@ final class KafkaRefusal {
    * @param client properties of the client
    * @return null when trying again may help
    */
-  static WrongSetting explain(Throwable failure, Map<String, ?> client) {
+  public static WrongSetting explain(Throwable failure, Map<String, ?> client) {
     if (describeOutage(failure, client).isPresent()) {
       return null;
     }
@@ -87,7 +91,11 @@ final class KafkaRefusal {
       return tls(innermost(cause), servers, client);
     }
     if (cause instanceof AuthorizationException) {
-      return "%s does not permit what this service needs at start: %s. Grant its user Create, Describe, DescribeConfigs, Read and Write on the topics capi.* and Read on its consumer groups, or create the topics beforehand."
+      return "An ACL is missing: %s does not permit %s. Check capi.kafka.prefix, and grant the ACLs that this command lists: capi topics"
+          .formatted(servers, describeDenied(cause));
+    }
+    if (TopicCreation.isRejectedSetting(cause)) {
+      return "%s rejects the settings of a topic: %s. Change the broker's policy, or create the topics yourself with settings that it accepts. To list them: capi topics"
           .formatted(servers, withoutStop(cause));
     }
     if (cause instanceof InvalidReplicationFactorException) {
@@ -99,6 +107,23 @@ final class KafkaRefusal {
           + cause.getMessage();
     }
     return null;
+  }
+
+  /** Whether the cause of a failure is a missing ACL. */
+  public static boolean isDenied(Throwable failure) {
+    return failure instanceof AuthorizationException
+        || (failure.getCause() != null && isDenied(failure.getCause()));
+  }
+
+  private static String describeDenied(Throwable cause) {
+    if (cause instanceof TopicAuthorizationException denied
+        && !denied.unauthorizedTopics().isEmpty()) {
+      return "the use of the topic " + new TreeSet<>(denied.unauthorizedTopics()).first();
+    }
+    if (cause instanceof GroupAuthorizationException denied && denied.groupId() != null) {
+      return "the use of the consumer group " + denied.groupId();
+    }
+    return "a request (%s)".formatted(withoutStop(cause));
   }
 
   /** Kafka's client has one exception for all TLS failures, so its words choose the advice. */

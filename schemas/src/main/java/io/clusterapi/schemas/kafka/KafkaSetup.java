@@ -1,7 +1,9 @@
 package io.clusterapi.schemas.kafka;
 
+import io.clusterapi.schemas.KafkaPrefix;
 import io.clusterapi.schemas.KnownSchemas;
 import io.clusterapi.schemas.Predecessors;
+import io.clusterapi.schemas.Topic;
 import io.clusterapi.schemas.TopicCreation;
 import io.clusterapi.schemas.Topics;
 import io.clusterapi.schemas.WrongSetting;
@@ -14,9 +16,9 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
-import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.KafkaException;
@@ -31,7 +33,7 @@ import org.apache.kafka.common.TopicPartition;
  * @param partitions of each new topic; limits the number of processes of a service
  * @param replication copies of each record; -1 for the broker's default in new topics, and any
  *     number in existing ones
- * @param groups consumer groups of this process
+ * @param groups consumer groups of this process, without the prefix
  */
 public record KafkaSetup(
     Map<String, ?> client, int partitions, short replication, Collection<String> groups) {
@@ -54,13 +56,23 @@ public record KafkaSetup(
    */
   public int run(Duration timeout, BooleanSupplier leads)
       throws TimeoutException, InterruptedException {
+    return run(timeout, leads, List.of());
+  }
+
+  /**
+   * As {@link #run(Duration, BooleanSupplier)}, for a provider.
+   *
+   * @param needed the providers' topics that must exist. The others are created if Kafka permits it
+   */
+  public int run(Duration timeout, BooleanSupplier leads, Collection<Topic> needed)
+      throws TimeoutException, InterruptedException {
     try (Admin admin = Admin.create(adminProperties(client, timeout))) {
       // Before the creation: brokers may not know a new topic for a moment.
-      TopicRepair.run(admin, Map.of(), partitions, timeout);
-      TopicCheck.run(admin, replication, timeout);
-      int created = TopicCreation.createMissing(admin, partitions, replication, timeout);
+      TopicRepair.run(admin, prefix(), Map.of(), partitions, timeout);
+      TopicCheck.run(admin, prefix(), replication, timeout);
+      int created = createMissing(admin, Map.of(), needed, timeout);
       if (leads.getAsBoolean()) {
-        Predecessors.remove(admin, groups, timeout);
+        Predecessors.remove(admin, groupsInKafka(), timeout);
       }
       new SchemaTopic(client).publishCurrent(timeout);
       return created;
@@ -79,13 +91,51 @@ public record KafkaSetup(
    */
   public void repair(Map<String, Integer> former, Duration timeout)
       throws TimeoutException, InterruptedException {
+    repair(former, timeout, List.of());
+  }
+
+  /**
+   * As {@link #repair(Map, Duration)}, for a provider.
+   *
+   * @param needed the providers' topics that must exist
+   */
+  public void repair(Map<String, Integer> former, Duration timeout, Collection<Topic> needed)
+      throws TimeoutException, InterruptedException {
     try (Admin admin = Admin.create(adminProperties(client, timeout))) {
-      TopicCreation.createMissing(
-          admin, name -> former.getOrDefault(name, partitions), replication, timeout);
+      createMissing(admin, former, needed, timeout);
       // After the creation: a broker may have been faster.
-      TopicRepair.run(admin, former, partitions, timeout);
-      TopicCheck.run(admin, replication, timeout);
+      TopicRepair.run(admin, prefix(), former, partitions, timeout);
+      TopicCheck.run(admin, prefix(), replication, timeout);
       new SchemaTopic(client).publish(List.copyOf(KnownSchemas.builtIn().values()), timeout);
+    } catch (ExecutionException e) {
+      throw explained(e.getCause());
+    } catch (KafkaException e) {
+      throw explained(e);
+    }
+  }
+
+  private int createMissing(
+      Admin admin, Map<String, Integer> former, Collection<Topic> needed, Duration timeout)
+      throws TimeoutException, ExecutionException, InterruptedException {
+    return TopicCreation.createMissing(
+        admin,
+        TopicCreation.describeAll(
+            prefix(), name -> former.getOrDefault(name, partitions), replication),
+        TopicCreation.optionalTopics(needed).stream()
+            .map(prefix()::add)
+            .collect(Collectors.toSet()),
+        timeout);
+  }
+
+  /**
+   * Whether Kafka has a topic, and lets this process see it. Blocks.
+   *
+   * @param topic without the prefix
+   */
+  public boolean hasTopic(String topic, Duration timeout)
+      throws TimeoutException, InterruptedException {
+    try (Admin admin = Admin.create(adminProperties(client, timeout))) {
+      return admin.listTopics().names().get().contains(prefix().add(topic));
     } catch (ExecutionException e) {
       throw explained(e.getCause());
     } catch (KafkaException e) {
@@ -116,7 +166,7 @@ public record KafkaSetup(
       throws TimeoutException, InterruptedException {
     try (Admin admin = Admin.create(adminProperties(client, timeout))) {
       new SchemaTopic(client).publish(List.copyOf(KnownSchemas.builtIn().values()), timeout);
-      RecordLimits.allowManifests(admin, manifestBytes, timeout);
+      RecordLimits.allowManifests(admin, prefix(), manifestBytes, timeout);
     } catch (ExecutionException e) {
       throw explained(e.getCause());
     } catch (KafkaException e) {
@@ -131,17 +181,15 @@ public record KafkaSetup(
    * @throws WrongSetting when somebody has to change a setting or a permission first
    */
   public boolean inspect(Duration timeout) throws TimeoutException, InterruptedException {
-    String topic = Topics.CLUSTER_DESIRED.name();
+    String name = Topics.CLUSTER_DESIRED.name();
+    String topic = prefix().add(name);
     try (Admin admin = Admin.create(adminProperties(client, timeout))) {
       if (!admin.listTopics().names().get().contains(topic)) {
-        admin
-            .createTopics(
-                List.of(
-                    new NewTopic(topic, partitions, replication)
-                        .configs(TopicCreation.settingsByTopic().get(topic))),
-                new CreateTopicsOptions().validateOnly(true))
-            .all()
-            .get();
+        TopicCreation.validate(
+            admin,
+            new NewTopic(topic, partitions, replication)
+                .configs(TopicCreation.settingsByTopic().get(name)),
+            timeout);
         return false;
       }
       TopicCheck.readPolicies(admin, List.of(topic), timeout);
@@ -166,10 +214,18 @@ public record KafkaSetup(
   /** Takes the places of a predecessor in the consumer groups, if Kafka answers. Blocking. */
   public void takePlaces(Duration timeout) throws InterruptedException {
     try (Admin admin = Admin.create(adminProperties(client, timeout))) {
-      Predecessors.remove(admin, groups, timeout);
+      Predecessors.remove(admin, groupsInKafka(), timeout);
     } catch (KafkaException e) {
       // Kafka frees the places by itself when their sessions end.
     }
+  }
+
+  private KafkaPrefix prefix() {
+    return KafkaPrefix.of(client);
+  }
+
+  private List<String> groupsInKafka() {
+    return groups.stream().map(prefix()::add).toList();
   }
 
   private RuntimeException explained(Throwable failure) throws TimeoutException {

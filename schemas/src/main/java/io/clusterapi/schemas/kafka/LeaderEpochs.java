@@ -28,7 +28,8 @@ public final class LeaderEpochs {
     follow(metadataOf(producer));
   }
 
-  static Metadata metadataOf(Object client) {
+  static Metadata metadataOf(Object given) {
+    Object client = NameTranslation.unwrap(given);
     Object holder =
         client instanceof Consumer ? read(client, client.getClass(), "delegate") : client;
     return (Metadata) read(holder, holder.getClass(), "metadata");

@@ -1,5 +1,6 @@
 package io.clusterapi.schemas.kafka;
 
+import io.clusterapi.schemas.KafkaPrefix;
 import io.clusterapi.schemas.Topics;
 import io.clusterapi.schemas.WrongSetting;
 import java.time.Duration;
@@ -23,10 +24,10 @@ final class RecordLimits {
 
   private RecordLimits() {}
 
-  static void allowManifests(Admin admin, int bytes, Duration timeout)
+  static void allowManifests(Admin admin, KafkaPrefix prefix, int bytes, Duration timeout)
       throws ExecutionException, InterruptedException, TimeoutException {
-    raise(admin, Topics.MANIFESTS.name(), bytes + ROOM, timeout);
-    raise(admin, Topics.MANIFESTS.deadLetters(), bytes + 2 * ROOM, timeout);
+    raise(admin, prefix.add(Topics.MANIFESTS.name()), bytes + ROOM, timeout);
+    raise(admin, prefix.add(Topics.MANIFESTS.deadLetters()), bytes + 2 * ROOM, timeout);
   }
 
   private static void raise(Admin admin, String name, long bytes, Duration timeout)

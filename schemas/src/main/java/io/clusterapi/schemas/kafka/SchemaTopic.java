@@ -21,8 +21,6 @@ import org.apache.avro.SchemaNormalization;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -102,7 +100,8 @@ public final class SchemaTopic {
     properties.put(ProducerConfig.BATCH_SIZE_CONFIG, 1 << 19);
     // A schema may arrive twice, and a new broker takes long to give out its first producer ID.
     properties.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, false);
-    var producer = new KafkaProducer<>(properties, new StringSerializer(), new StringSerializer());
+    var producer =
+        PrefixedClients.producer(properties, new StringSerializer(), new StringSerializer());
     try {
       List<Future<?>> sent = new ArrayList<>();
       schemas.forEach(
@@ -128,7 +127,7 @@ public final class SchemaTopic {
     properties.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, 10);
     long deadline = System.nanoTime() + timeout.toNanos();
     var consumer =
-        new KafkaConsumer<>(properties, new StringDeserializer(), new StringDeserializer());
+        PrefixedClients.consumer(properties, new StringDeserializer(), new StringDeserializer());
     try {
       consumer.assign(List.of(PARTITION));
       long end = consumer.endOffsets(List.of(PARTITION), timeout).get(PARTITION);

@@ -1,5 +1,6 @@
 package io.clusterapi.schemas.kafka;
 
+import io.clusterapi.schemas.KafkaPrefix;
 import io.clusterapi.schemas.Topic;
 import io.clusterapi.schemas.Topics;
 import io.clusterapi.schemas.WrongSetting;
@@ -33,7 +34,7 @@ final class TopicCheck {
    * @param replication the required number of copies, or -1 for any
    * @throws WrongSetting for the first unsuitable topic
    */
-  static void run(Admin admin, short replication, Duration timeout)
+  static void run(Admin admin, KafkaPrefix prefix, short replication, Duration timeout)
       throws ExecutionException, InterruptedException, TimeoutException {
     Set<String> existing =
         admin.listTopics().names().get(timeout.toMillis(), TimeUnit.MILLISECONDS);
@@ -43,6 +44,7 @@ final class TopicCheck {
                     .filter(topic -> topic.kind() == Topic.Kind.STATE)
                     .map(Topic::name),
                 Stream.of(Topics.SCHEMAS))
+            .map(prefix::add)
             .filter(existing::contains)
             .toList();
     policies(admin, states, timeout);
@@ -63,7 +65,7 @@ final class TopicCheck {
     } catch (ExecutionException e) {
       if (e.getCause() instanceof AuthorizationException) {
         throw new WrongSetting(
-            "Kafka does not let this service read the settings of its topics, so it cannot tell whether they keep states for good. Grant DescribeConfigs on the topics capi.* to the user of capi.kafka.username or capi.kafka.tls.certificate.",
+            "An ACL is missing: Kafka does not let this service read the settings of its topics, so it cannot tell whether they are compacted. Grant DescribeConfigs to the user of capi.kafka.username or capi.kafka.tls.certificate. To list all ACLs: capi topics",
             e);
       }
       throw e;

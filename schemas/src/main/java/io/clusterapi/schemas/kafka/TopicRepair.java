@@ -1,10 +1,12 @@
 package io.clusterapi.schemas.kafka;
 
+import io.clusterapi.schemas.KafkaPrefix;
 import io.clusterapi.schemas.Topic;
 import io.clusterapi.schemas.TopicCreation;
 import io.clusterapi.schemas.Topics;
 import io.clusterapi.schemas.WrongSetting;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -34,9 +36,16 @@ final class TopicRepair {
    * @param partitions for the other topics
    * @throws WrongSetting if Kafka does not permit a correction
    */
-  static void run(Admin admin, Map<String, Integer> former, int partitions, Duration timeout)
+  static void run(
+      Admin admin,
+      KafkaPrefix prefix,
+      Map<String, Integer> former,
+      int partitions,
+      Duration timeout)
       throws ExecutionException, InterruptedException, TimeoutException {
-    Map<String, Map<String, String>> wanted = TopicCreation.settingsByTopic();
+    Map<String, Map<String, String>> wanted = new LinkedHashMap<>();
+    TopicCreation.settingsByTopic()
+        .forEach((name, settings) -> wanted.put(prefix.add(name), settings));
     wanted.keySet().retainAll(await(admin.listTopics().names(), timeout));
     Map<String, TopicDescription> found =
         await(admin.describeTopics(wanted.keySet()).allTopicNames(), timeout);
@@ -44,14 +53,15 @@ final class TopicRepair {
         wanted.keySet().stream().filter(name -> isCompacted(wanted.get(name).get(POLICY))).toList();
     Map<String, ConfigEntry> policies = TopicCheck.readPolicies(admin, states, timeout);
     for (String name : wanted.keySet()) {
+      String own = prefix.remove(name);
       int count = found.get(name).partitions().size();
       ConfigEntry policy = policies.get(name);
       boolean uncompacted =
           policy != null
               && !isCompacted(policy.value())
               && policy.source() != ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG;
-      if (uncompacted || count < former.getOrDefault(name, 0)) {
-        int needed = name.equals(Topics.SCHEMAS) ? 1 : former.getOrDefault(name, partitions);
+      if (uncompacted || count < former.getOrDefault(own, 0)) {
+        int needed = own.equals(Topics.SCHEMAS) ? 1 : former.getOrDefault(own, partitions);
         correct(admin, name, count, Math.max(count, needed), wanted.get(name), timeout);
       }
     }

@@ -1,5 +1,6 @@
 package io.clusterapi.local.deadletter;
 
+import io.clusterapi.schemas.KafkaPrefix;
 import io.clusterapi.schemas.Topic;
 import io.clusterapi.schemas.Topics;
 import java.nio.charset.StandardCharsets;
@@ -28,10 +29,12 @@ public record DeadLetter(
   private static final String PREFIX = "dead-letter-";
   private static final String SUFFIX = ".dlq";
 
-  static DeadLetter of(ConsumerRecord<byte[], byte[]> letter) {
+  static DeadLetter of(ConsumerRecord<byte[], byte[]> letter, KafkaPrefix prefix) {
     String topic = text(letter, "topic");
     if (topic == null) {
       topic = letter.topic().substring(0, letter.topic().length() - SUFFIX.length());
+    } else {
+      topic = prefix.remove(topic);
     }
     String reason = text(letter, "reason");
     return new DeadLetter(

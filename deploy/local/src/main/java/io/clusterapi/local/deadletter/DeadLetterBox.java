@@ -1,7 +1,10 @@
 package io.clusterapi.local.deadletter;
 
+import io.clusterapi.schemas.KafkaPrefix;
 import io.clusterapi.schemas.Topic;
 import io.clusterapi.schemas.Topics;
+import io.clusterapi.schemas.kafka.ConsumerGroups;
+import io.clusterapi.schemas.kafka.PrefixedClients;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,14 +16,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -34,7 +36,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  */
 public final class DeadLetterBox {
   /** The consumer group whose position marks the handled letters. */
-  public static final String GROUP = "capi-dead-letters";
+  public static final String GROUP = ConsumerGroups.DEAD_LETTERS;
 
   /**
    * How long a letter can be published again. After a week Kafka may have forgotten that it was
@@ -79,7 +81,7 @@ public final class DeadLetterBox {
    * @param all whether to include handled letters and those older than a week
    */
   public List<DeadLetter> list(Optional<String> topic, boolean all) {
-    try (KafkaConsumer<byte[], byte[]> consumer = consumer()) {
+    try (Consumer<byte[], byte[]> consumer = consumer()) {
       return letters(read(consumer, topic, all));
     }
   }
@@ -89,8 +91,8 @@ public final class DeadLetterBox {
    * published after the deletion of its object, it would make the object reappear for every reader.
    */
   public Redriven redrive(Optional<String> topic) {
-    try (KafkaConsumer<byte[], byte[]> consumer = consumer();
-        KafkaProducer<byte[], byte[]> producer = producer()) {
+    try (Consumer<byte[], byte[]> consumer = consumer();
+        Producer<byte[], byte[]> producer = producer()) {
       List<ConsumerRecord<byte[], byte[]>> read = read(consumer, topic, false);
       // Every service that reads a topic adds its own copy of the letter.
       Set<String> places = new HashSet<>();
@@ -126,16 +128,16 @@ public final class DeadLetterBox {
 
   /** Marks the waiting letters as handled without publishing them, and returns their number. */
   public int discard(Optional<String> topic) {
-    try (KafkaConsumer<byte[], byte[]> consumer = consumer()) {
+    try (Consumer<byte[], byte[]> consumer = consumer()) {
       List<ConsumerRecord<byte[], byte[]>> read = read(consumer, topic, false);
       commit(consumer, read);
       return read.size();
     }
   }
 
-  private static List<DeadLetter> letters(List<ConsumerRecord<byte[], byte[]>> records) {
+  private List<DeadLetter> letters(List<ConsumerRecord<byte[], byte[]>> records) {
     return records.stream()
-        .map(DeadLetter::of)
+        .map(record -> DeadLetter.of(record, KafkaPrefix.of(client)))
         .sorted(
             Comparator.comparing((DeadLetter letter) -> letter.from().topic())
                 .thenComparing(letter -> letter.from().partition())
@@ -144,7 +146,7 @@ public final class DeadLetterBox {
   }
 
   private List<ConsumerRecord<byte[], byte[]>> read(
-      KafkaConsumer<byte[], byte[]> consumer, Optional<String> topic, boolean all) {
+      Consumer<byte[], byte[]> consumer, Optional<String> topic, boolean all) {
     Set<String> boxes =
         (topic.isPresent() ? Stream.of(named(topic.get())) : Topics.ALL.stream())
             .map(Topic::deadLetters)
@@ -178,10 +180,10 @@ public final class DeadLetterBox {
 
   /** Reads each partition from the given offset to its end. */
   private static void readOn(
-      KafkaConsumer<byte[], byte[]> consumer,
+      Consumer<byte[], byte[]> consumer,
       Map<TopicPartition, Long> from,
       Map<TopicPartition, Long> ends,
-      Consumer<ConsumerRecord<byte[], byte[]>> reader) {
+      java.util.function.Consumer<ConsumerRecord<byte[], byte[]>> reader) {
     consumer.assign(from.keySet());
     from.forEach(consumer::seek);
     while (from.keySet().stream()
@@ -202,7 +204,7 @@ public final class DeadLetterBox {
         .forEach(letter -> from.merge(letter.from(), letter.offset() + 1, Math::min));
     Map<String, Long> newest = new HashMap<>();
     if (!from.isEmpty()) {
-      try (KafkaConsumer<byte[], byte[]> consumer = consumer()) {
+      try (Consumer<byte[], byte[]> consumer = consumer()) {
         Map<TopicPartition, Long> ends = consumer.endOffsets(from.keySet(), PATIENCE);
         from.entrySet().removeIf(each -> each.getValue() >= ends.get(each.getKey()));
         readOn(consumer, from, ends, record -> newest.put(id(record), record.offset()));
@@ -228,7 +230,7 @@ public final class DeadLetterBox {
   }
 
   private static void commit(
-      KafkaConsumer<byte[], byte[]> consumer, List<ConsumerRecord<byte[], byte[]>> read) {
+      Consumer<byte[], byte[]> consumer, List<ConsumerRecord<byte[], byte[]>> read) {
     Map<TopicPartition, OffsetAndMetadata> done = new HashMap<>();
     for (ConsumerRecord<byte[], byte[]> record : read) {
       done.merge(
@@ -241,7 +243,7 @@ public final class DeadLetterBox {
 
   /** The value from the original topic, if that still has it. */
   private Optional<byte[]> original(DeadLetter letter) {
-    try (KafkaConsumer<byte[], byte[]> consumer = consumer()) {
+    try (Consumer<byte[], byte[]> consumer = consumer()) {
       consumer.assign(List.of(letter.from()));
       long first = consumer.beginningOffsets(List.of(letter.from()), PATIENCE).get(letter.from());
       if (letter.offset() < first) {
@@ -275,19 +277,20 @@ public final class DeadLetterBox {
     }
   }
 
-  private KafkaConsumer<byte[], byte[]> consumer() {
+  private Consumer<byte[], byte[]> consumer() {
     Map<String, Object> properties = new HashMap<>(client);
     properties.put(ConsumerConfig.GROUP_ID_CONFIG, GROUP);
     properties.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false");
     properties.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
-    return new KafkaConsumer<>(
+    return PrefixedClients.consumer(
         properties, new ByteArrayDeserializer(), new ByteArrayDeserializer());
   }
 
-  private KafkaProducer<byte[], byte[]> producer() {
+  private Producer<byte[], byte[]> producer() {
     Map<String, Object> properties = new HashMap<>(client);
     properties.put(ProducerConfig.ACKS_CONFIG, "all");
     properties.put(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, LARGEST);
-    return new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer());
+    return PrefixedClients.producer(
+        properties, new ByteArraySerializer(), new ByteArraySerializer());
   }
 }

@@ -5,6 +5,7 @@ import io.clusterapi.schemas.EventCodec.UnreadableEvent;
 import io.clusterapi.schemas.RecordKey;
 import io.clusterapi.schemas.Topic;
 import io.clusterapi.schemas.Topics;
+import io.clusterapi.schemas.kafka.PrefixedClients;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -12,11 +13,10 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -54,8 +54,8 @@ public final class EventReader {
    *
    * @param follow whether to continue with new events until the thread is interrupted
    */
-  public void read(boolean follow, Consumer<Happening> listener) {
-    try (KafkaConsumer<String, byte[]> consumer = consumer()) {
+  public void read(boolean follow, java.util.function.Consumer<Happening> listener) {
+    try (Consumer<String, byte[]> consumer = consumer()) {
       List<TopicPartition> partitions =
           consumer.listTopics(PATIENCE).entrySet().stream()
               .filter(each -> isTold(Topics.named(each.getKey())))
@@ -82,7 +82,8 @@ public final class EventReader {
     return topic != null && topic.kind() != Topic.Kind.LOG;
   }
 
-  private void tell(ConsumerRecord<String, byte[]> record, Consumer<Happening> listener) {
+  private void tell(
+      ConsumerRecord<String, byte[]> record, java.util.function.Consumer<Happening> listener) {
     try {
       RecordKey key = RecordKey.parse(String.valueOf(record.key()));
       if (wanted.test(key)) {
@@ -102,10 +103,11 @@ public final class EventReader {
     }
   }
 
-  private KafkaConsumer<String, byte[]> consumer() {
+  private Consumer<String, byte[]> consumer() {
     Map<String, Object> properties = new HashMap<>(client);
     properties.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false");
     properties.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
-    return new KafkaConsumer<>(properties, new StringDeserializer(), new ByteArrayDeserializer());
+    return PrefixedClients.consumer(
+        properties, new StringDeserializer(), new ByteArrayDeserializer());
   }
 }

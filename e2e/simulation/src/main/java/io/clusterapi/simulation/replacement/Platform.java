@@ -3,6 +3,7 @@ package io.clusterapi.simulation.replacement;
 import io.clusterapi.loop.messaging.Backlog;
 import io.clusterapi.loop.messaging.TopicReader;
 import io.clusterapi.loop.persistence.recovery.RecordSample;
+import io.clusterapi.schemas.Topic;
 import io.clusterapi.schemas.kafka.ConsumerLag;
 import io.clusterapi.schemas.kafka.KafkaSetup;
 import io.clusterapi.simulation.kafka.Log;
@@ -54,6 +55,17 @@ public final class Platform {
     return 0;
   }
 
+  @Replaces(SETUP + "run")
+  public static int prepareTopics(
+      KafkaSetup setup, Duration timeout, BooleanSupplier leads, Collection<Topic> needed) {
+    return 0;
+  }
+
+  @Replaces(SETUP + "hasTopic")
+  public static boolean hasTopic(KafkaSetup setup, String topic, Duration timeout) {
+    return true;
+  }
+
   @Replaces(SETUP + "findObstacle")
   public static Optional<String> findObstacle(KafkaSetup setup) {
     return Optional.empty();
@@ -103,7 +115,7 @@ public final class Platform {
 
   @Replaces(SETUP + "repair")
   public static void repairTopics(
-      KafkaSetup setup, Map<String, Integer> former, Duration timeout) {}
+      KafkaSetup setup, Map<String, Integer> former, Duration timeout, Collection<Topic> needed) {}
 
   @Replaces("io.clusterapi.loop.messaging.TopicReader.inspect")
   public static TopicReader.Inspection inspectTopics(

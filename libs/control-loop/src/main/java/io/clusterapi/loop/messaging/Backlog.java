@@ -1,6 +1,7 @@
 package io.clusterapi.loop.messaging;
 
 import io.clusterapi.schemas.Topic;
+import io.clusterapi.schemas.kafka.PrefixedClients;
 import io.smallrye.common.annotation.Identifier;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
@@ -10,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
@@ -64,7 +65,7 @@ public class Backlog {
   private Optional<Boolean> find(
       Predicate<ConsumerRecord<String, byte[]>> wanted, boolean fromStart, Duration wait) {
     for (Map.Entry<String, Set<Topic>> group : channels.topics().entrySet()) {
-      try (KafkaConsumer<String, byte[]> reader = reader(group.getKey(), wait)) {
+      try (Consumer<String, byte[]> reader = reader(group.getKey(), wait)) {
         if (!isEmpty(reader, group.getValue(), wanted, fromStart, wait)) {
           return Optional.of(true);
         }
@@ -76,7 +77,7 @@ public class Backlog {
   }
 
   private static boolean isEmpty(
-      KafkaConsumer<String, byte[]> reader,
+      Consumer<String, byte[]> reader,
       Set<Topic> topics,
       Predicate<ConsumerRecord<String, byte[]>> wanted,
       boolean fromStart,
@@ -106,7 +107,7 @@ public class Backlog {
   }
 
   /** Starts at the group's offsets. It neither joins the group nor commits. */
-  private KafkaConsumer<String, byte[]> reader(String group, Duration wait) {
+  private Consumer<String, byte[]> reader(String group, Duration wait) {
     Map<String, Object> settings = new HashMap<>(client);
     settings.put(ConsumerConfig.GROUP_ID_CONFIG, group);
     settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
@@ -115,6 +116,7 @@ public class Backlog {
     settings.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, (int) POLL.toMillis());
     settings.put(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, 1 << 20);
     settings.put(ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, (int) wait.toMillis());
-    return new KafkaConsumer<>(settings, new StringDeserializer(), new ByteArrayDeserializer());
+    return PrefixedClients.consumer(
+        settings, new StringDeserializer(), new ByteArrayDeserializer());
   }
 }

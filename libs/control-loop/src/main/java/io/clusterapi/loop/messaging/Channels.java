@@ -2,6 +2,7 @@ package io.clusterapi.loop.messaging;
 
 import io.clusterapi.loop.leadership.Ownership;
 import io.clusterapi.loop.plan.ServiceDefinition;
+import io.clusterapi.schemas.KafkaPrefix;
 import io.clusterapi.schemas.Topic;
 import io.clusterapi.schemas.Topics;
 import io.smallrye.common.annotation.Identifier;
@@ -118,11 +119,25 @@ public class Channels {
   private Map<String, Object> channel(Collection<Topic> topics, String group) {
     return Map.of(
         "topics",
-        topics.stream().map(Topic::name).sorted().collect(Collectors.joining(",")),
+        topics.stream()
+            .map(Topic::name)
+            .map(prefix()::add)
+            .sorted()
+            .collect(Collectors.joining(",")),
         "group.id",
         group,
         "fetch.max.wait.ms",
         hasSeveralBrokers() ? FAILOVER_FETCH_WAIT_MILLIS : FETCH_WAIT_MILLIS);
+  }
+
+  /** The connector subscribes by the names in Kafka. */
+  KafkaPrefix prefix() {
+    return KafkaPrefix.read(key -> config.getOptionalValue(key, String.class));
+  }
+
+  /** The topics of this service's commands. */
+  Set<Topic> commandTopics() {
+    return definition.commandTopics();
   }
 
   private boolean hasSeveralBrokers() {

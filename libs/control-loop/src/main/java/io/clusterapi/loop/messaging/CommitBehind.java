@@ -1,5 +1,7 @@
 package io.clusterapi.loop.messaging;
 
+import io.clusterapi.schemas.KafkaPrefix;
+import io.clusterapi.schemas.kafka.PrefixedClients;
 import io.smallrye.common.annotation.Identifier;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.reactive.messaging.kafka.IncomingKafkaRecord;
@@ -39,8 +41,14 @@ class CommitBehind implements KafkaCommitHandler.Factory {
   private final ConsumerRewinds rewinds;
   private final RecordSampler sampler;
   private final ChannelMembership membership;
+  private final KafkaPrefix prefix;
 
-  CommitBehind(ChannelMembership membership, RecordSampler sampler, ConsumerRewinds rewinds) {
+  CommitBehind(
+      ChannelMembership membership,
+      RecordSampler sampler,
+      ConsumerRewinds rewinds,
+      Channels channels) {
+    this.prefix = channels.prefix();
     this.rewinds = rewinds;
     this.sampler = sampler;
     this.membership = membership;
@@ -123,10 +131,11 @@ class CommitBehind implements KafkaCommitHandler.Factory {
 
     private Uni<Set<TopicPartition>> rewind(Map<TopicPartition, Boolean> toStart) {
       return consumer.runOnPollingThread(
-          client -> {
+          inKafka -> {
+            Consumer<?, ?> client = PrefixedClients.view(inKafka, prefix);
             Set<TopicPartition> own = new HashSet<>(client.assignment());
             own.retainAll(toStart.keySet());
-            forget(own);
+            forget(own.stream().map(prefix::add).toList());
             ConsumerRewinds.seek(client, client, own, toStart);
             return own;
           });

@@ -1,6 +1,7 @@
 package io.clusterapi.loop.messaging;
 
 import io.clusterapi.model.redaction.TextRedaction;
+import io.clusterapi.schemas.KafkaPrefix;
 import io.clusterapi.schemas.Topic;
 import io.clusterapi.schemas.Topics;
 import io.clusterapi.schemas.kafka.DeadLetterHeaders;
@@ -35,11 +36,14 @@ public class DeadLetters {
 
   private final MutinyEmitter<byte[]> emitter;
   private final Counter counter;
+  private final KafkaPrefix prefix;
 
   public DeadLetters(
       @Channel("dead-letters") @OnOverflow(OnOverflow.Strategy.UNBOUNDED_BUFFER)
           MutinyEmitter<byte[]> emitter,
-      MeterRegistry metrics) {
+      MeterRegistry metrics,
+      Channels channels) {
+    this.prefix = channels.prefix();
     this.emitter = emitter;
     this.counter =
         Counter.builder("capi.dlq.records")
@@ -53,10 +57,14 @@ public class DeadLetters {
     String target = topic == null ? record.topic() + ".dlq" : topic.deadLetters();
     LOG.errorf(
         "record %s-%d@%d copied to %s: %s",
-        record.topic(), record.partition(), record.offset(), target, reason);
+        prefix.add(record.topic()),
+        record.partition(),
+        record.offset(),
+        prefix.add(target),
+        reason);
     counter.increment();
     RecordHeaders headers =
-        DeadLetterHeaders.of(record, TextRedaction.redact(String.valueOf(reason)));
+        DeadLetterHeaders.of(record, TextRedaction.redact(String.valueOf(reason)), prefix);
     return put(target, record, record.value(), headers)
         .onFailure(failure -> Relay.isRefused(failure) && record.value() != null)
         .recoverWithUni(

@@ -178,6 +178,7 @@ public class HistoryRelay implements HealthIndicator {
             "the history cannot be published (%s); publishing will resume later", e.getMessage());
       }
       failing = true;
+      progress.noteFailure(e);
       return false;
     }
   }

@@ -2,6 +2,7 @@ package io.clusterapi.loop.messaging;
 
 import io.clusterapi.failure.HealthIndicator;
 import io.clusterapi.failure.ProductFault;
+import io.clusterapi.schemas.kafka.KafkaRefusal;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -25,6 +26,9 @@ public final class Progress {
 
   /** Null unless a failure has ended the work. */
   private String end;
+
+  /** Whether the last try failed for lack of an ACL. */
+  private boolean denied;
 
   /**
    * @param job see {@link HealthIndicator.Trouble}
@@ -53,7 +57,13 @@ public final class Progress {
    * @param more whether further work waits; asked here, so that no {@link #expect} is lost
    */
   synchronized void advance(Supplier<Boolean> more) {
+    denied = false;
     waitingSince = more.get() ? nanos.getAsLong() : null;
+  }
+
+  /** A step has failed, and will be tried again. */
+  synchronized void noteFailure(Throwable failure) {
+    denied = KafkaRefusal.isDenied(failure);
   }
 
   /** A failure has ended the work until the process restarts. */
@@ -90,6 +100,13 @@ public final class Progress {
       return Optional.of(
           new HealthIndicator.Trouble(
               job, "The service can no longer %s: %s. Restart it.".formatted(work, end)));
+    }
+    if (denied) {
+      return Optional.of(
+          new HealthIndicator.Trouble(
+              job,
+              "The service cannot %s, because a Kafka ACL is missing. Its log names the topic."
+                  .formatted(work)));
     }
     if (waitingSince == null || nanos.getAsLong() - waitingSince <= PATIENCE.toNanos()) {
       return Optional.empty();

@@ -2,6 +2,7 @@ package io.clusterapi.loop.messaging;
 
 import io.clusterapi.loop.persistence.recovery.RecordSample;
 import io.clusterapi.loop.persistence.recovery.SampleRows;
+import io.clusterapi.schemas.KafkaPrefix;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
 import jakarta.inject.Singleton;
@@ -32,10 +33,14 @@ public class RecordSampler {
   /** Longer than the relay's delay, so that a busy service saves its samples with its position. */
   private static final Duration SAVE_DELAY = Duration.ofMillis(2200);
 
+  /** The offset of a sample that stands for commands that were not sent. */
+  public static final long WITHHELD = Long.MAX_VALUE;
+
   private record Slot(TopicPartition partition, boolean written, long interval) {}
 
   private final SampleRows rows;
   private final Vertx vertx;
+  private final KafkaPrefix prefix;
   private final Map<Slot, RecordSample> unsaved = new LinkedHashMap<>();
   private final Map<TopicPartition, Long> lastWritten = new HashMap<>();
   private final Map<TopicPartition, Long> lastRead = new HashMap<>();
@@ -45,7 +50,8 @@ public class RecordSampler {
   private CompletableFuture<Void> nextSave = new CompletableFuture<>();
   private volatile Runnable onSuspicion = () -> {};
 
-  RecordSampler(SampleRows rows, Vertx vertx) {
+  RecordSampler(SampleRows rows, Vertx vertx, Channels channels) {
+    this.prefix = channels.prefix();
     this.rows = rows;
     this.vertx = vertx;
   }
@@ -74,12 +80,20 @@ public class RecordSampler {
     if (stored != null && stored.hasOffset()) {
       note(
           RecordSample.of(
-              new TopicPartition(stored.topic(), stored.partition()),
+              new TopicPartition(prefix.remove(stored.topic()), stored.partition()),
               stored.offset(),
               stored.timestamp(),
               key),
           true);
     }
+  }
+
+  /**
+   * Notes a command that was not sent because its topic does not exist. No topic has this sample,
+   * so the command is republished once the topic exists.
+   */
+  void noteWithheld(String topic) {
+    note(new RecordSample(new TopicPartition(topic, 0), WITHHELD, 0), true);
   }
 
   /** Stores the samples taken so far. No offset or position may be saved ahead of its sample. */

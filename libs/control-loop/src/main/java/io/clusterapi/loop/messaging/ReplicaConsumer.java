@@ -7,6 +7,7 @@ import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.schemas.Topic;
 import io.clusterapi.schemas.WrongSetting;
 import io.clusterapi.schemas.kafka.LeaderEpochs;
+import io.clusterapi.schemas.kafka.PrefixedClients;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.kafka.KafkaClientMetrics;
 import io.smallrye.common.annotation.Identifier;
@@ -22,8 +23,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -123,10 +124,9 @@ public class ReplicaConsumer implements HealthIndicator {
 
   private void run() {
     topics.awaitClients();
-    KafkaConsumer<String, byte[]> consumer = connect(Channels.STATES, channels.statesGroup());
+    Consumer<String, byte[]> consumer = connect(Channels.STATES, channels.statesGroup());
     // It neither joins its group nor reads.
-    try (KafkaConsumer<String, byte[]> keeper =
-            connect(Channels.COMMANDS, channels.commandsGroup());
+    try (Consumer<String, byte[]> keeper = connect(Channels.COMMANDS, channels.commandsGroup());
         KafkaClientMetrics meters = new KafkaClientMetrics(consumer)) {
       meters.bindTo(metrics);
       contact.follow(consumer);
@@ -184,7 +184,7 @@ public class ReplicaConsumer implements HealthIndicator {
     }
   }
 
-  private KafkaConsumer<String, byte[]> connect(String channel, String group) {
+  private Consumer<String, byte[]> connect(String channel, String group) {
     Map<String, Object> settings = new HashMap<>(client);
     settings.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, FETCH_WAIT_MILLIS);
     for (String name : ConsumerConfig.configNames()) {
@@ -201,7 +201,8 @@ public class ReplicaConsumer implements HealthIndicator {
         ConsumerConfig.PARTITION_ASSIGNMENT_STRATEGY_CONFIG, ClusterAssignor.class.getName());
     settings.put(ConsumerConfig.HEARTBEAT_INTERVAL_MS_CONFIG, HEARTBEAT_MILLIS);
     settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
-    return new KafkaConsumer<>(settings, new StringDeserializer(), new ByteArrayDeserializer());
+    return PrefixedClients.consumer(
+        settings, new StringDeserializer(), new ByteArrayDeserializer());
   }
 
   private static Set<String> namesOf(Set<Topic> topics) {

@@ -2,6 +2,9 @@ package io.clusterapi.loop.messaging;
 
 import io.clusterapi.loop.persistence.recovery.RecordSample;
 import io.clusterapi.schemas.TopicCreation;
+import io.clusterapi.schemas.WrongSetting;
+import io.clusterapi.schemas.kafka.KafkaRefusal;
+import io.clusterapi.schemas.kafka.PrefixedClients;
 import io.smallrye.common.annotation.Identifier;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -14,11 +17,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
@@ -63,8 +68,8 @@ public class TopicReader {
       Set<String> topics,
       Map<TopicPartition, Long> from,
       Predicate<ConsumerRecord<String, byte[]>> reader) {
-    try (KafkaConsumer<String, byte[]> consumer =
-        new KafkaConsumer<>(settings, new StringDeserializer(), new ByteArrayDeserializer())) {
+    try (Consumer<String, byte[]> consumer =
+        PrefixedClients.consumer(settings, new StringDeserializer(), new ByteArrayDeserializer())) {
       List<TopicPartition> partitions =
           topics.stream()
               .flatMap(topic -> consumer.partitionsFor(topic).stream())
@@ -96,20 +101,15 @@ public class TopicReader {
    * topics. Blocks.
    *
    * @throws KafkaException if Kafka does not answer, or a log shrinks meanwhile
+   * @throws WrongSetting if an ACL is missing
    */
   public Inspection inspect(Set<String> lastOf, List<RecordSample> samples) {
     Map<String, Object> sparse = new HashMap<>(settings);
     sparse.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none");
     sparse.put(ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG, 1 << 17);
-    try (KafkaConsumer<String, byte[]> consumer =
-        new KafkaConsumer<>(sparse, new StringDeserializer(), new ByteArrayDeserializer())) {
-      Set<String> names = TopicCreation.settingsByTopic().keySet();
-      List<TopicPartition> partitions =
-          consumer.listTopics().values().stream()
-              .flatMap(List::stream)
-              .filter(partition -> names.contains(partition.topic()))
-              .map(partition -> new TopicPartition(partition.topic(), partition.partition()))
-              .toList();
+    try (Consumer<String, byte[]> consumer =
+        PrefixedClients.consumer(sparse, new StringDeserializer(), new ByteArrayDeserializer())) {
+      List<TopicPartition> partitions = listPartitions(consumer);
       consumer.assign(partitions);
       Map<TopicPartition, Long> starts = consumer.beginningOffsets(partitions);
       Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
@@ -127,11 +127,33 @@ public class TopicReader {
           .filter(one -> lastOf.contains(one.topic()))
           .forEach(one -> want.accept(one, ends.get(one) - 1));
       return new Inspection(ends, readAt(consumer, wanted));
+    } catch (AuthorizationException e) {
+      throw KafkaRefusal.explain(e, settings);
     }
   }
 
+  /**
+   * Kafka's list silently omits a topic without an ACL, which would then count as lost. Asked by
+   * its name, Kafka says which of the two it is. A provider's topic may be absent for both reasons.
+   */
+  private static List<TopicPartition> listPartitions(Consumer<String, byte[]> consumer) {
+    Map<String, List<PartitionInfo>> listed = consumer.listTopics();
+    Set<String> optional = TopicCreation.optionalTopics(List.of());
+    List<PartitionInfo> partitions = new ArrayList<>();
+    for (String topic : TopicCreation.settingsByTopic().keySet()) {
+      if (listed.containsKey(topic)) {
+        partitions.addAll(listed.get(topic));
+      } else if (!optional.contains(topic)) {
+        partitions.addAll(consumer.partitionsFor(topic));
+      }
+    }
+    return partitions.stream()
+        .map(one -> new TopicPartition(one.topic(), one.partition()))
+        .toList();
+  }
+
   private static List<RecordSample> readAt(
-      KafkaConsumer<String, byte[]> consumer, Map<TopicPartition, NavigableSet<Long>> wanted) {
+      Consumer<String, byte[]> consumer, Map<TopicPartition, NavigableSet<Long>> wanted) {
     List<RecordSample> found = new ArrayList<>();
     consumer.assign(wanted.keySet());
     wanted.forEach((partition, offsets) -> consumer.seek(partition, offsets.first()));

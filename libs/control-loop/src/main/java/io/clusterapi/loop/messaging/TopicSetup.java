@@ -2,16 +2,21 @@ package io.clusterapi.loop.messaging;
 
 import io.clusterapi.failure.ServerWait;
 import io.clusterapi.schemas.RecordKey;
+import io.clusterapi.schemas.Topic;
 import io.clusterapi.schemas.TopicCreation;
 import io.clusterapi.schemas.WrongSetting;
 import io.clusterapi.schemas.kafka.KafkaSetup;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.common.annotation.Identifier;
+import io.smallrye.mutiny.Uni;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +26,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.logging.Logger;
@@ -38,6 +45,14 @@ public class TopicSetup {
   public static final Executor OWN_THREAD = work -> new Thread(work, "capi-topics").start();
 
   private final KafkaSetup setup;
+  private final Set<Topic> needed;
+
+  /** The topics of other providers, which exist only if Kafka permits it or they are installed. */
+  private final Set<String> optional;
+
+  /** Whether each optional topic existed when this process last asked. */
+  private final Map<String, Boolean> optionalExists = new ConcurrentHashMap<>();
+
   private final CompletableFuture<Void> done = new CompletableFuture<>();
   private volatile CompletableFuture<Void> placesFree = CompletableFuture.completedFuture(null);
   private volatile boolean stopped;
@@ -57,6 +72,8 @@ public class TopicSetup {
       @ConfigProperty(name = "capi.kafka.replication", defaultValue = "-1") short replication,
       Channels channels) {
     this.setup = new KafkaSetup(client, partitions, replication, channels.groups());
+    this.needed = channels.commandTopics();
+    this.optional = TopicCreation.optionalTopics(needed);
   }
 
   /**
@@ -119,8 +136,48 @@ public class TopicSetup {
     Map<String, Integer> counts = new HashMap<>();
     existing.forEach(partition -> counts.merge(partition.topic(), 1, Integer::sum));
     counts.forEach((topic, count) -> partitionCounts.merge(topic, count, Math::max));
-    return counts.equals(partitionCounts)
-        && counts.keySet().containsAll(TopicCreation.settingsByTopic().keySet());
+    boolean complete = true;
+    for (String topic : TopicCreation.settingsByTopic().keySet()) {
+      boolean exists = counts.containsKey(topic);
+      boolean expected =
+          !optional.contains(topic) || Boolean.TRUE.equals(optionalExists.put(topic, exists));
+      complete &= exists ? counts.get(topic).equals(partitionCounts.get(topic)) : !expected;
+    }
+    return complete;
+  }
+
+  /**
+   * Those of the topics that belong to a provider and do not exist. A record for one would hold up
+   * all others, and any user can name the kind of a provider that is not installed.
+   */
+  Uni<Set<String>> findAbsent(Set<String> topics) {
+    List<String> doubtful =
+        topics.stream()
+            .filter(topic -> optional.contains(topic) && !optionalExists.getOrDefault(topic, false))
+            .toList();
+    if (doubtful.isEmpty()) {
+      return Uni.createFrom().item(Set.of());
+    }
+    Context caller = Vertx.currentContext();
+    return Uni.createFrom()
+        .item(() -> doubtful.stream().filter(topic -> !exists(topic)).collect(Collectors.toSet()))
+        .runSubscriptionOn(OWN_THREAD)
+        .emitOn(
+            caller == null ? Runnable::run : work -> caller.runOnContext(nothing -> work.run()));
+  }
+
+  /** Blocks. */
+  private boolean exists(String topic) {
+    try {
+      boolean exists = setup.hasTopic(topic, AGAIN);
+      optionalExists.put(topic, exists);
+      return exists;
+    } catch (TimeoutException e) {
+      throw new KafkaException(e.getMessage(), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new KafkaException(e);
+    }
   }
 
   /**
@@ -129,7 +186,7 @@ public class TopicSetup {
    * @throws WrongSetting if Kafka does not permit that
    */
   public void repair(Duration timeout) throws TimeoutException, InterruptedException {
-    setup.repair(Map.copyOf(partitionCounts), timeout);
+    setup.repair(Map.copyOf(partitionCounts), timeout, needed);
   }
 
   /**
@@ -143,7 +200,7 @@ public class TopicSetup {
 
   private void attempt(Duration timeout, BooleanSupplier leads) throws TimeoutException {
     try {
-      int created = setup.run(timeout, leads);
+      int created = setup.run(timeout, leads, needed);
       if (created > 0) {
         LOG.infof("created %d topics", created);
       }

@@ -216,7 +216,8 @@ public class KafkaRecovery implements HealthIndicator {
       if (!stopped && (unrepairable || fence.hasStaleViews()) && hasPassed(WARN_EVERY, warnedAt)) {
         warnedAt = System.nanoTime();
         LOG.warnf(
-            "the recovery of Kafka is blocked: %s",
+            "the %s is blocked: %s",
+            fence.hasStaleViews() ? "recovery of Kafka" : "check of the topics",
             unrepairable ? e.getMessage() : PlainWords.of(e));
       }
       LOG.debug("a step of the recovery of Kafka failed", e);

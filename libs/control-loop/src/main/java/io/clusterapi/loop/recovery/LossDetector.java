@@ -105,13 +105,22 @@ class LossDetector {
     return ends;
   }
 
-  private boolean compare(List<RecordSample> stored) {
-    Inspection kafka = reader.inspect(watched, stored);
+  private boolean compare(List<RecordSample> all) {
+    Inspection kafka = reader.inspect(watched, all);
+    List<RecordSample> stored = SampleComparison.selectComparable(all, kafka);
     SampleComparison result = SampleComparison.of(stored, kafka);
     Set<TopicPartition> damaged = result.damaged();
     if (!damaged.isEmpty()) {
+      boolean withheld =
+          stored.stream()
+              .filter(sample -> sample.offset() == RecordSampler.WITHHELD)
+              .map(RecordSample::partition)
+              .toList()
+              .containsAll(damaged);
       LOG.warnf(
-          "Kafka has lost records of %s",
+          withheld
+              ? "the commands that waited for %s can be published"
+              : "Kafka has lost records of %s",
           new TreeSet<>(damaged.stream().map(TopicPartition::topic).toList()));
       await(
           recovery.reportLoss(

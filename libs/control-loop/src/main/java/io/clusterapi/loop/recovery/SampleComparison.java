@@ -2,8 +2,10 @@ package io.clusterapi.loop.recovery;
 
 import io.clusterapi.loop.messaging.TopicReader.Inspection;
 import io.clusterapi.loop.persistence.recovery.RecordSample;
+import io.clusterapi.schemas.TopicCreation;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,6 +24,16 @@ record SampleComparison(Set<TopicPartition> damaged, Set<RecordSample> kept) {
     Place(RecordSample sample) {
       this(sample.partition(), sample.offset());
     }
+  }
+
+  /**
+   * Leaves out the samples of a provider's topic that Kafka does not show. The provider may have
+   * been removed, or an ACL may be missing. They are compared when the topic is back.
+   */
+  static List<RecordSample> selectComparable(List<RecordSample> stored, Inspection kafka) {
+    Set<String> unknown = new HashSet<>(TopicCreation.optionalTopics(List.of()));
+    kafka.ends().keySet().forEach(partition -> unknown.remove(partition.topic()));
+    return stored.stream().filter(sample -> !unknown.contains(sample.partition().topic())).toList();
   }
 
   static SampleComparison of(List<RecordSample> stored, Inspection kafka) {

@@ -1,6 +1,7 @@
 package io.clusterapi.gateway.messaging;
 
 import io.clusterapi.failure.HealthIndicator;
+import io.clusterapi.http.ChannelAccess;
 import io.clusterapi.schemas.kafka.BrokerAnswers;
 import io.vertx.core.Vertx;
 import jakarta.enterprise.event.Observes;
@@ -22,6 +23,11 @@ class BrokerHealth implements HealthIndicator {
   private final BrokerAnswers answers = new BrokerAnswers();
   private final AtomicBoolean started = new AtomicBoolean();
   private final AtomicInteger silentRounds = new AtomicInteger();
+  private final ChannelAccess access;
+
+  BrokerHealth(ChannelAccess access) {
+    this.access = access;
+  }
 
   /** The connector announces each consumer that it makes. */
   void follow(@Observes Consumer<?, ?> consumer, Vertx vertx) {
@@ -35,7 +41,8 @@ class BrokerHealth implements HealthIndicator {
 
   @Override
   public Optional<Trouble> trouble() {
-    return silentRounds.get() < ROUNDS_UNTIL_TROUBLE
+    // A consumer without its ACL pauses between its tries.
+    return silentRounds.get() < ROUNDS_UNTIL_TROUBLE || access.trouble().isPresent()
         ? Optional.empty()
         : Optional.of(
             new Trouble(

@@ -12,6 +12,7 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.redaction.TextRedaction;
 import io.clusterapi.model.support.Diagnostics;
+import io.clusterapi.schemas.kafka.ConsumerGroups;
 import io.clusterapi.schemas.kafka.ConsumerLag;
 import io.smallrye.common.annotation.Identifier;
 import io.vertx.core.Future;
@@ -164,13 +165,7 @@ public class PlaneProbes {
   }
 
   private ObjectNode readLag() throws TimeoutException, ExecutionException, InterruptedException {
-    List<String> groups = new ArrayList<>();
-    groups.add(Owner.GATEWAY.service());
-    groups.add(Owner.CLUSTER.service() + "-history");
-    for (Owner service : services) {
-      groups.add(service.service());
-      groups.add(service.service() + "-commands");
-    }
+    List<String> groups = ConsumerGroups.ofChannels(services.stream().map(Owner::service).toList());
     return Mapper.json()
         .createObjectNode()
         .set("groups", Mapper.valueToTree(lag.read(groups, KAFKA_TIMEOUT)));
