@@ -66,6 +66,12 @@ class WorkloadApiTest extends OnWorkloadCluster {
   }
 
   @Test
+  void kubectlLearnsWhoItIs() throws IOException {
+    assertThat(new Kubectl(folder, cloud.kubeconfig()).output("auth", "whoami"))
+        .contains("Username", "system:authenticated");
+  }
+
+  @Test
   void kubectlAppliesAList() throws IOException {
     Kubectl kubectl = new Kubectl(folder, cloud.kubeconfig());
     Path list = folder.resolve("list.json");

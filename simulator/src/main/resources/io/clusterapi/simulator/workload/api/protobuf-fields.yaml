@@ -16,8 +16,7 @@ SelfSubjectAccessReviewSpec: {1: resourceAttributes ResourceAttributes, 2: nonRe
 ResourceAttributes: {1: namespace string, 2: verb string, 3: group string, 4: version string, 5: resource string, 6: subresource string, 7: name string}
 NonResourceAttributes: {1: path string, 2: verb string}
 SubjectAccessReviewStatus: {1: allowed bool, 2: reason string, 3: evaluationError string, 4: denied bool}
-SelfSubjectReview: {1: metadata ObjectMeta, 2: status SelfSubjectReviewStatus}
-SelfSubjectReviewStatus: {}
+SelfSubjectReview: {1: metadata ObjectMeta, 2: ignored}
 IntOrString: {1: type int, 2: intVal int, 3: strVal string}
 LabelSelector: {1: matchLabels map<string>, 2: "matchExpressions LabelSelectorRequirement[]"}
 LabelSelectorRequirement: {1: key string, 2: operator string, 3: "values string[]"}
