@@ -4,14 +4,13 @@ import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.move.ClusterName;
 import io.clusterapi.model.move.Difference;
-import io.clusterapi.model.move.HeldCluster;
 import io.clusterapi.model.move.Move;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /** Shows and releases the clusters that a restore has left behind the fence. */
 public final class HeldClusters {
@@ -33,23 +32,23 @@ public final class HeldClusters {
     this.out = out;
   }
 
-  /** Prints them, and returns whether there are any. */
+  /** Compares them afresh, prints what differs, and returns whether any cluster is held. */
   public boolean report() {
-    List<HeldCluster> held = read();
+    List<ClusterName> held = read();
     if (held.isEmpty()) {
       out.accept("No cluster is held.");
       return false;
     }
-    Set<ClusterName> stored = readStored();
-    for (HeldCluster one : held) {
-      out.accept(
-          "Held: "
-              + one.cluster()
-              + (stored.contains(one.cluster()) ? "" : " (only in the cloud)"));
-      one.reasons().forEach(reason -> out.accept("  " + reason));
+    ReleaseForecast forecast = new ReleaseForecast(plane, held, true, line -> {});
+    for (ClusterName one : held) {
+      out.accept("Held: " + one + (forecast.isStored(one) ? "" : " (only in the cloud)"));
+      List<String> reasons = describe(forecast.findAll(one));
+      reasons.forEach(reason -> out.accept("  " + reason));
+      if (reasons.isEmpty()) {
+        out.accept("  no differences remain");
+      }
     }
-    List<ClusterName> unknown =
-        held.stream().map(HeldCluster::cluster).filter(one -> !stored.contains(one)).toList();
+    List<ClusterName> unknown = held.stream().filter(one -> !forecast.isStored(one)).toList();
     if (unknown.size() < held.size()) {
       out.accept("A held cluster is not reconciled. Make its objects match its cloud resources,");
       out.accept("then run clusterctl restore --release NAME.");
@@ -64,58 +63,63 @@ public final class HeldClusters {
     return true;
   }
 
-  private Set<ClusterName> readStored() {
-    return plane.entries().stream()
-        .filter(MovePlan::isCluster)
-        .map(entry -> new ClusterName(entry.namespace(), entry.name()))
-        .collect(Collectors.toSet());
-  }
-
   /**
-   * Compares clusters with the clouds again, and lets the services work on them.
+   * Applies the topologies of clusters, compares them with the clouds again, lists the Machines
+   * that their specs do not want, and lets the services work on them.
    *
    * @param force whether to release them although the plane may not know all their resources
    */
   public void release(List<ClusterName> clusters, boolean force) {
-    List<ClusterName> held = read().stream().map(HeldCluster::cluster).toList();
+    Set<ClusterName> held = Set.copyOf(read());
     for (ClusterName cluster : clusters) {
       if (!held.contains(cluster)) {
         throw new Failure(
             cluster + " is not held.", "Write the name as clusterctl restore --status shows it.");
       }
     }
-    if (!force) {
-      refuseUnknownResources(clusters);
+    if (force) {
+      try {
+        listDeletions(clusters, new ReleaseForecast(plane, clusters, false, out));
+      } catch (Failure failure) {
+        out.accept("Warning: cannot tell which Machines will be deleted: " + failure.getMessage());
+      }
+    } else {
+      out.accept("Comparing the objects with the cloud resources");
+      ReleaseForecast forecast = new ReleaseForecast(plane, clusters, true, out);
+      refuseObstacles(clusters, forecast);
+      listDeletions(clusters, forecast);
     }
+    // cluster-svc is the last, so an interrupted release still shows as held to release 0.7.
+    plane.owners().forEach(owner -> plane.backups(owner).resumeAll(clusters));
+    clusters.forEach(cluster -> out.accept("Released " + cluster + "."));
+  }
+
+  private void listDeletions(List<ClusterName> clusters, ReleaseForecast forecast) {
     for (ClusterName cluster : clusters) {
-      // cluster-svc is the last, so an interrupted release still shows as held.
-      plane.owners().forEach(owner -> plane.backups(owner).resume(cluster));
-      out.accept("Released " + cluster + ".");
+      List<Difference> deletions = forecast.findDeletions(cluster);
+      if (!deletions.isEmpty()) {
+        out.accept("The release of " + cluster + " deletes or replaces these Machines:");
+        deletions.forEach(one -> out.accept("  " + one.text()));
+      }
     }
   }
 
-  private void refuseUnknownResources(List<ClusterName> clusters) {
-    out.accept("Comparing the objects with the cloud resources");
+  private static void refuseObstacles(List<ClusterName> clusters, ReleaseForecast forecast) {
     List<String> problems = new ArrayList<>();
-    PlaneComparison.run(
-            plane,
-            one -> clusters.stream().anyMatch(named -> named.covers(one) || one.covers(named)),
-            out)
-        .forEach(
-            (cluster, differences) ->
-                differences.stream()
-                    .filter(Difference::needsForce)
-                    .forEach(one -> problems.add(cluster + ": " + one)));
+    for (ClusterName cluster : clusters) {
+      forecast.findObstacles(cluster).forEach(one -> problems.add(cluster + ": " + one));
+    }
     if (!problems.isEmpty()) {
       throw new Failure(
           "Releasing the hold could duplicate or terminate instances:\n- "
               + String.join("\n- ", problems)
-              + (readStored().containsAll(clusters) ? "" : "\n" + OF_ANOTHER_PLANE),
+              + (clusters.stream().allMatch(forecast::isStored) ? "" : "\n" + OF_ANOTHER_PLANE),
           "Nothing was released. Fix the cause, or add --force.\n" + ADOPT_LATER);
     }
   }
 
-  private List<HeldCluster> read() {
+  /** The clusters that any service holds. */
+  private List<ClusterName> read() {
     plane
         .open()
         .filter(Move::restores)
@@ -125,7 +129,11 @@ public final class HeldClusters {
                   "%s has not finished %s.".formatted(plane.name(), move.title()),
                   "Run that command again.");
             });
-    return plane.backups(Owner.CLUSTER).held();
+    Set<ClusterName> held = new LinkedHashSet<>();
+    for (Owner owner : plane.owners()) {
+      plane.backups(owner).held().forEach(one -> held.add(one.cluster()));
+    }
+    return List.copyOf(held);
   }
 
   static List<String> describe(Set<Difference> differences) {

@@ -49,6 +49,8 @@ final class PlaneComparison {
   private final Set<String> awaited = new HashSet<>();
 
   private final Set<String> marksInCloud = new HashSet<>();
+  private final Map<ClusterName, List<Owned>> byCluster = new HashMap<>();
+  private ClusterIndex index;
 
   /** The hosts of a cluster: those that the plane knows, and those that only a cloud has. */
   record Hosts(Owner provider, List<ClusterComparison.StoredHost> stored, Set<Marked> younger) {}
@@ -87,6 +89,19 @@ final class PlaneComparison {
     return comparison;
   }
 
+  /** Only what the planners of the wanted clusters would do. It asks no cloud. */
+  static PlaneComparison ofPlanners(Plane plane, Predicate<ClusterName> wanted) {
+    PlaneComparison comparison = new PlaneComparison(plane, line -> {});
+    comparison
+        .readEntries(wanted)
+        .forEach((cluster, owners) -> comparison.compare(cluster, owners, false));
+    return comparison;
+  }
+
+  Map<ClusterName, Set<Difference>> differences() {
+    return differences;
+  }
+
   /** The differences of a cluster, and the Machines that its planners would add. */
   Set<Difference> withCreations(ClusterName cluster) {
     Set<Difference> all = new LinkedHashSet<>(differences.getOrDefault(cluster, Set.of()));
@@ -114,9 +129,11 @@ final class PlaneComparison {
         .collect(Collectors.toSet());
   }
 
-  private void compareStored(Predicate<ClusterName> wanted) {
+  /** Returns the services that have objects of each cluster. */
+  private Map<ClusterName, Set<Owner>> readEntries(Predicate<ClusterName> wanted) {
     Map<ClusterName, Set<Owner>> services = new TreeMap<>();
-    List<MoveEntry> entries = plane.entries();
+    List<MoveEntry> entries =
+        plane.entries().stream().filter(entry -> wanted.test(clusterOf(entry))).toList();
     findRepairs(entries);
     for (MoveEntry entry : entries) {
       if (entry.type() == MoveEntry.Type.OBJECT && !entry.cluster().isEmpty()) {
@@ -134,7 +151,14 @@ final class PlaneComparison {
         }
       }
     }
-    services.forEach((cluster, owners) -> compare(cluster, owners, wanted.test(cluster)));
+    index = new ClusterIndex(clusters);
+    return services;
+  }
+
+  /** A search finds the resources of all clusters, so the others must name theirs too. */
+  private void compareStored(Predicate<ClusterName> wanted) {
+    readEntries(any -> true)
+        .forEach((cluster, owners) -> compare(cluster, owners, wanted.test(cluster)));
     for (Owner owner : plane.owners()) {
       plane
           .backups(owner)
@@ -166,7 +190,7 @@ final class PlaneComparison {
     }
   }
 
-  private static ClusterName clusterOf(MoveEntry entry) {
+  static ClusterName clusterOf(MoveEntry entry) {
     return new ClusterName(entry.namespace(), entry.cluster());
   }
 
@@ -189,7 +213,14 @@ final class PlaneComparison {
           plane.await(
               owner, "compare " + cluster, service -> service.compare(id, cluster, asksCloud));
       found.differences().forEach(one -> add(cluster, one.type(), one.text()));
-      found.known().forEach((mark, ids) -> byMark.put(mark, new Owned(cluster, ids)));
+      found
+          .known()
+          .forEach(
+              (mark, ids) -> {
+                Owned owned = new Owned(cluster, ids);
+                byMark.put(mark, owned);
+                byCluster.computeIfAbsent(cluster, any -> new ArrayList<>()).add(owned);
+              });
       found.hosts().stream().filter(host -> !host.made()).forEach(host -> awaited.add(host.mark()));
       creations.computeIfAbsent(cluster, any -> new ArrayList<>()).addAll(found.creations());
       for (CloudAccount account : found.accounts()) {
@@ -235,11 +266,12 @@ final class PlaneComparison {
       return Optional.empty();
     }
     ClusterName named = new ClusterName(resource.host().namespace(), resource.cluster().name());
-    List<ClusterName> meant = clusters.stream().filter(named::covers).toList();
+    List<ClusterName> meant = index.coveredBy(named);
     if (meant.size() > 1) {
       meant =
-          byMark.values().stream()
-              .filter(owned -> named.covers(owned.cluster()) && owned.surrounds(resource.id()))
+          meant.stream()
+              .flatMap(cluster -> byCluster.getOrDefault(cluster, List.of()).stream())
+              .filter(owned -> owned.surrounds(resource.id()))
               .map(Owned::cluster)
               .distinct()
               .toList();
@@ -257,7 +289,7 @@ final class PlaneComparison {
     }
     ClusterName named =
         resource.cluster().name().isEmpty() ? ClusterName.parse(NAMELESS) : resource.cluster();
-    List<ClusterName> namesakes = clusters.stream().filter(named::covers).toList();
+    List<ClusterName> namesakes = index.coveredBy(named);
     return namesakes.isEmpty() ? List.of(named) : namesakes;
   }
 

@@ -103,7 +103,8 @@ final class YoungerHosts {
   private void updateHolds(Move move, List<ClusterName> changed) {
     PlaneComparison comparison = compare(changed);
     List<HeldCluster> held = new ArrayList<>(plane.backups(Owner.CLUSTER).held());
-    held.removeIf(one -> changed.contains(one.cluster()));
+    Set<ClusterName> replaced = Set.copyOf(changed);
+    held.removeIf(one -> replaced.contains(one.cluster()));
     for (ClusterName cluster : changed) {
       Set<Difference> left = comparison.withCreations(cluster);
       if (!left.isEmpty()) {

@@ -8,6 +8,7 @@ import io.clusterapi.model.move.CloudSearch;
 import io.clusterapi.model.move.ClusterComparison;
 import io.clusterapi.model.move.ClusterName;
 import io.clusterapi.model.move.DeletedObject;
+import io.clusterapi.model.move.Difference;
 import io.clusterapi.model.move.HeldCluster;
 import io.clusterapi.model.move.HostAdoption;
 import io.clusterapi.model.move.MoveEntry;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** The backup steps of a {@link FakePlane}'s service. */
@@ -31,6 +33,7 @@ final class FakeBackups implements BackupParticipant {
   CloudSearch cloud = new CloudSearch(List.of(), "");
   UnaryOperator<HostAdoption> examination = adoption -> adoption.refuseAll("no Node");
   Consumer<HostAdoption> onAdoption = adoption -> {};
+  Supplier<List<Difference>> topology = List::of;
   boolean hasRecords;
   boolean momentOpen;
 
@@ -143,6 +146,11 @@ final class FakeBackups implements BackupParticipant {
   @Override
   public List<HeldCluster> held() {
     return held;
+  }
+
+  @Override
+  public Optional<ClusterComparison> settle(String id, ClusterName cluster) {
+    return Optional.of(ClusterComparison.of(topology.get()));
   }
 
   @Override

@@ -242,6 +242,57 @@ class PlaneRestoreTest {
   }
 
   @Test
+  void theStatusComparesAfreshAndReadsTheHoldsOfEveryService() {
+    providerFinds(new Difference(Difference.Type.GONE, "i-1"));
+    restore();
+    providerFinds();
+    target.services.get(Owner.CLUSTER).backups().resume(WEB);
+
+    assertThat(held().report()).isTrue();
+    assertThat(printed).startsWith("Held: team/web", "  no differences remain");
+  }
+
+  @Test
+  void aReleaseAppliesTheTopologyBeforeItComparesAndListsWhatItDeletes() {
+    providerFinds(new Difference(Difference.Type.PENDING, "would delete Machine wanted"));
+    restore();
+    target
+        .put("Cluster", "team/web/web", "{'spec':{'topology':{}}}")
+        .put("Machine", "team/web/leaving", "{'metadata':{'deletionTimestamp':'then'}}");
+    target.services.get(Owner.CLUSTER).backups().topology =
+        () -> {
+          providerFinds(new Difference(Difference.Type.PENDING, "would delete Machine surplus"));
+          return List.of();
+        };
+
+    held().release(List.of(WEB), true);
+
+    assertThat(printed)
+        .containsExactly(
+            "The release of team/web deletes or replaces these Machines:",
+            "  Machine leaving is being deleted",
+            "  would delete Machine surplus",
+            "Released team/web.");
+  }
+
+  @Test
+  void aTopologyThatCannotBeAppliedStopsOnlyAReleaseThatDeletesMachines() {
+    providerFinds(new Difference(Difference.Type.PENDING, "would delete Machine web-1"));
+    restore();
+    target.put("Cluster", "team/web/web", "{'spec':{'topology':{}}}");
+    target.services.get(Owner.CLUSTER).backups().topology =
+        () -> List.of(new Difference(Difference.Type.UNCHECKED, "the class is missing"));
+
+    assertThatThrownBy(() -> held().release(List.of(WEB), false))
+        .hasMessageContainingAll("the class is missing", "would delete Machine web-1");
+    assertThat(target.services.values()).allMatch(one -> one.backups().held().size() == 1);
+
+    providerFinds();
+    held().release(List.of(WEB), false);
+    assertThat(held().report()).isFalse();
+  }
+
+  @Test
   void aCloudThatDoesNotAnswerHoldsItsClusters() {
     provider().cloud = new CloudSearch(List.of(), "wrong credentials");
     restore();

@@ -44,13 +44,17 @@ public final class RestoreCommand implements Callable<Integer> {
   @Option(names = "--verify", description = "Only checks the file. Needs no management plane.")
   private boolean verify;
 
-  @Option(names = "--status", description = "Lists the clusters that are held after a restore.")
+  @Option(
+      names = "--status",
+      description =
+          "Compares the held clusters with their cloud resources again, and lists the differences.")
   private boolean status;
 
   @Option(
       names = "--release",
       paramLabel = "NAME",
-      description = "Resumes reconciliation of a held cluster. May be repeated.")
+      description =
+          "Resumes reconciliation of a held cluster, and lists the Machines that its specs delete. May be repeated.")
   private List<String> released = new ArrayList<>();
 
   @Option(

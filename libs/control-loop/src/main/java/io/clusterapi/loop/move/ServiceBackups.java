@@ -219,8 +219,18 @@ class ServiceBackups implements BackupParticipant {
   }
 
   @Override
+  public Optional<ClusterComparison> settle(String id, ClusterName cluster) {
+    return comparisons.ask(List.of("settle", id, cluster), () -> surveys.settle(cluster));
+  }
+
+  @Override
   public void resume(ClusterName cluster) {
-    get(moves.removeHeld(cluster));
+    resumeAll(List.of(cluster));
+  }
+
+  @Override
+  public void resumeAll(List<ClusterName> clusters) {
+    get(moves.removeHeld(clusters));
     standstill.end();
   }
 

@@ -1,6 +1,7 @@
 package io.clusterapi.loop.move;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.loop.persistence.Fence;
 import io.clusterapi.loop.persistence.Transition;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.plan.ClusterSnapshot;
@@ -38,6 +39,8 @@ class Surveys {
   private final StoredSnapshots snapshots;
   private final List<Surveyor> surveyors;
   private final List<HostAdopter> adopters;
+  private final List<HeldTopologies> topologies;
+  private final Fence fence;
 
   /** The findings, and the memories to store. */
   record Result(List<Finding> findings, List<Transition.MemoryWrite> memories) {}
@@ -46,11 +49,15 @@ class Surveys {
       ServiceDefinition definition,
       StoredSnapshots snapshots,
       @All List<Surveyor> surveyors,
-      @All List<HostAdopter> adopters) {
+      @All List<HostAdopter> adopters,
+      @All List<HeldTopologies> topologies,
+      Fence fence) {
     this.definition = definition;
     this.snapshots = snapshots;
     this.surveyors = surveyors;
     this.adopters = adopters;
+    this.topologies = topologies;
+    this.fence = fence;
   }
 
   Result survey(List<MoveItem> items) {
@@ -92,6 +99,14 @@ class Surveys {
     }
     return new ClusterComparison(
         differences, cloud.accounts(), cloud.known(), cloud.hosts(), creations);
+  }
+
+  /** A cluster that is reconciled applies its topology itself, and two writers would race. */
+  ClusterComparison settle(ClusterName cluster) {
+    return fence.stopsActs(new ClusterKey(cluster.namespace(), cluster.name()))
+        ? ClusterComparison.of(
+            topologies.stream().flatMap(one -> one.settle(cluster).stream()).toList())
+        : ClusterComparison.NOTHING;
   }
 
   HostAdoption examine(HostAdoption adoption) {

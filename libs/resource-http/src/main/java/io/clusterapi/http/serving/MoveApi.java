@@ -163,6 +163,15 @@ public final class MoveApi {
       case "keepheld" -> done(() -> backups.keepHeld(id.get(), required(given.held(), "held")));
       case "held" -> backups.held();
       case "resume" -> done(() -> backups.resume(required(given.cluster(), "cluster")));
+      case "resumeall" ->
+          done(
+              () ->
+                  backups.resumeAll(
+                      required(given.clusters(), "clusters").stream()
+                          .map(ClusterName::parse)
+                          .toList()));
+      case "settle" ->
+          backups.settle(id.get(), required(given.cluster(), "cluster")).stream().toList();
       default -> throw ApiFailure.noSuchResource();
     };
   }

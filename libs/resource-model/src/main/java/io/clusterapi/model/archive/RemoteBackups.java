@@ -8,6 +8,7 @@ import io.clusterapi.model.move.CloudSearch;
 import io.clusterapi.model.move.ClusterComparison;
 import io.clusterapi.model.move.ClusterName;
 import io.clusterapi.model.move.DeletedObject;
+import io.clusterapi.model.move.Difference;
 import io.clusterapi.model.move.HeldCluster;
 import io.clusterapi.model.move.HostAdoption;
 import io.clusterapi.model.move.MoveEntry;
@@ -15,6 +16,7 @@ import io.clusterapi.model.move.MoveItem;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The steps of backups in a service of another process. */
 public record RemoteBackups(Transport transport) implements BackupParticipant {
@@ -127,8 +129,27 @@ public record RemoteBackups(Transport transport) implements BackupParticipant {
   }
 
   @Override
+  public Optional<ClusterComparison> settle(String id, ClusterName cluster) {
+    Optional<JsonNode> answer = transport.take("settle", Map.of("id", id, "cluster", cluster));
+    if (answer.isEmpty()) {
+      String text = "its topology cannot be applied while it is held: cluster-svc is too old";
+      return Optional.of(
+          ClusterComparison.of(List.of(new Difference(Difference.Type.UNCHECKED, text))));
+    }
+    return Stream.of(Mapper.value(answer.get(), ClusterComparison[].class)).findFirst();
+  }
+
+  @Override
   public void resume(ClusterName cluster) {
     take("resume", Map.of("cluster", cluster));
+  }
+
+  @Override
+  public void resumeAll(List<ClusterName> clusters) {
+    List<String> names = clusters.stream().map(ClusterName::toString).toList();
+    if (transport.take("resumeall", Map.of("clusters", names)).isEmpty()) {
+      clusters.forEach(this::resume);
+    }
   }
 
   private <T> Optional<T> first(String step, Map<String, Object> arguments, Class<T[]> type) {

@@ -76,6 +76,20 @@ public interface BackupParticipant {
 
   List<HeldCluster> held();
 
+  /**
+   * Has cluster-svc pass the topology of a held Cluster on to its objects. Empty while that goes
+   * on.
+   *
+   * @param id new for each comparison of the plane
+   * @return the Machines that later plans of the topology delete, or why it cannot be applied
+   */
+  Optional<ClusterComparison> settle(String id, ClusterName cluster);
+
   /** Lets the service work on a held cluster. */
   void resume(ClusterName cluster);
+
+  /** The same for several clusters. */
+  default void resumeAll(List<ClusterName> clusters) {
+    clusters.forEach(this::resume);
+  }
 }

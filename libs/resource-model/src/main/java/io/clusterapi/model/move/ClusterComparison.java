@@ -20,6 +20,10 @@ public record ClusterComparison(
   public static final ClusterComparison NOTHING =
       new ClusterComparison(List.of(), List.of(), Map.of(), List.of(), List.of());
 
+  public static ClusterComparison of(List<Difference> differences) {
+    return new ClusterComparison(differences, List.of(), Map.of(), List.of(), List.of());
+  }
+
   /** The services of release 0.5 send neither list. */
   public ClusterComparison {
     hosts = hosts == null ? List.of() : hosts;

@@ -152,6 +152,20 @@ final class ExampleClass {
     return hold.report(List.copyOf(stored.values()));
   }
 
+  /** Takes one step of the catch-up of a restored cluster that has these Machines. */
+  TopologyCatchUp catchUp(List<ObjectNode> machines) {
+    List<ObjectNode> before = List.copyOf(stored.values());
+    TopologyPlan last =
+        TopologyPlanner.planFinalState(
+            TopologyCatchUp.withoutDeferrals(cluster),
+            clusterClass.getSpec(),
+            templates,
+            CurrentTopology.of(before));
+    TopologyCatchUp catchUp = new TopologyCatchUp(last, before, machines);
+    apply(catchUp.plan());
+    return catchUp;
+  }
+
   TopologyHold hold(ClusterRollout state) {
     List<ObjectNode> before = List.copyOf(stored.values());
     TopologyPlan last =

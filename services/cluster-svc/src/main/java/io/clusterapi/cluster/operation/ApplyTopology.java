@@ -134,7 +134,7 @@ class ApplyTopology implements OperationHandler {
             });
   }
 
-  private Uni<ClusterClass> readClass(Cluster cluster) {
+  Uni<ClusterClass> readClass(Cluster cluster) {
     String namespace = cluster.getMetadata().getNamespace();
     return findOwn(
             ClusterClass.class,
@@ -172,15 +172,26 @@ class ApplyTopology implements OperationHandler {
                     .unis(readTemplates(cluster, spec), readStoredObjects(cluster, spec))
                     .asTuple())
         .chain(
-            read -> planAndApply(request, cluster, clusterClass, read.getItem1(), read.getItem2()))
+            read ->
+                decide(cluster, clusterClass, read.getItem1(), read.getItem2())
+                    .chain(
+                        next ->
+                            applyAndSummarize(
+                                request, next.plan(), read.getItem2(), next.rollouts())))
         .onFailure(TopologyFailure.class)
         .transform(e -> OperationFailure.terminal(((TopologyFailure) e).reason(), e.getMessage()))
         .onFailure(ServiceClient.Failure.class)
         .transform(ApplyTopology::classify);
   }
 
-  private Uni<OperationResult> planAndApply(
-      TopologyRequest request,
+  /**
+   * A plan that has passed the checks and the holds.
+   *
+   * @param rollouts reports on the objects as their owners have stored them
+   */
+  record Decision(TopologyPlan plan, Function<List<ObjectNode>, List<PartRollout>> rollouts) {}
+
+  Uni<Decision> decide(
       Cluster cluster,
       ClusterClass clusterClass,
       Map<TemplateKey, ObjectNode> templates,
@@ -199,7 +210,7 @@ class ApplyTopology implements OperationHandler {
                   ClusterRollout.of(cluster.getMetadata().getAnnotations());
               boolean held = TopologyHold.isControlPlaneHeld(before);
               if (state.isEmpty() && !held) {
-                return applyAndSummarize(request, plan, before, after -> null);
+                return Uni.createFrom().item(new Decision(plan, after -> null));
               }
               Uni<TopologyPlan> last =
                   plan.upgrade().reason().isEmpty()
@@ -209,34 +220,37 @@ class ApplyTopology implements OperationHandler {
                   found -> {
                     TopologyPlan next = held ? TopologyHold.keepScaling(plan, found, before) : plan;
                     return state.isEmpty()
-                        ? applyAndSummarize(request, next, before, after -> null)
-                        : applyHeld(request, next, found, inputs, before, state.get());
+                        ? Uni.createFrom().item(new Decision(next, after -> null))
+                        : decideHeld(
+                            cluster.getMetadata().getNamespace(),
+                            next,
+                            found,
+                            inputs,
+                            before,
+                            state.get());
                   });
             });
   }
 
-  private Uni<OperationResult> applyHeld(
-      TopologyRequest request,
+  private Uni<Decision> decideHeld(
+      String namespace,
       TopologyPlan next,
       TopologyPlan last,
       List<ObjectNode> inputs,
       List<ObjectNode> before,
       ClusterRollout state) {
     return threads
-        .run(request.namespace(), () -> TopologyHold.findUncertain(last, before))
+        .run(namespace, () -> TopologyHold.findUncertain(last, before))
         .chain(this::preview)
         .chain(
             previews ->
-                threads.run(
-                    request.namespace(),
-                    () -> new TopologyHold(next, last, before, previews, state)))
+                threads.run(namespace, () -> new TopologyHold(next, last, before, previews, state)))
         .call(hold -> checkSecrets(hold.plan(), inputs, before))
-        .chain(hold -> applyAndSummarize(request, hold.plan(), before, hold::report));
+        .map(hold -> new Decision(hold.plan(), hold::report));
   }
 
   /** Fails before any object is applied, if the plan uses a Secret beyond its writers' rights. */
-  private Uni<Void> checkSecrets(
-      TopologyPlan plan, List<ObjectNode> inputs, List<ObjectNode> before) {
+  Uni<Void> checkSecrets(TopologyPlan plan, List<ObjectNode> inputs, List<ObjectNode> before) {
     List<Uni<ObjectNode>> checks = new ArrayList<>();
     SecretRestriction.find(inputs)
         .ifPresent(
@@ -296,7 +310,7 @@ class ApplyTopology implements OperationHandler {
         : OperationFailure.transientProblem(reason, failure.getMessage(), failure.getCause());
   }
 
-  private Uni<Map<TemplateKey, ObjectNode>> readTemplates(Cluster cluster, ClusterClassSpec spec) {
+  Uni<Map<TemplateKey, ObjectNode>> readTemplates(Cluster cluster, ClusterClassSpec spec) {
     Map<TemplateKey, ObjectNode> templates = new ConcurrentHashMap<>();
     List<Uni<Optional<ObjectNode>>> all = new ArrayList<>();
     for (TemplateKey key : TemplateKey.all(ClassInUse.of(cluster, spec))) {
@@ -313,7 +327,7 @@ class ApplyTopology implements OperationHandler {
     return joinAll(all).replaceWith(templates);
   }
 
-  private Uni<List<ObjectNode>> readStoredObjects(Cluster cluster, ClusterClassSpec spec) {
+  Uni<List<ObjectNode>> readStoredObjects(Cluster cluster, ClusterClassSpec spec) {
     String namespace = cluster.getMetadata().getNamespace();
     List<Uni<List<ObjectNode>>> reads = new ArrayList<>();
     reads.add(
@@ -347,8 +361,7 @@ class ApplyTopology implements OperationHandler {
    *
    * @return the applied objects as their owners store them
    */
-  private Uni<List<ObjectNode>> applyPlan(
-      TopologyPlan plan, String namespace, List<ObjectNode> before) {
+  Uni<List<ObjectNode>> applyPlan(TopologyPlan plan, String namespace, List<ObjectNode> before) {
     Map<Integer, List<Uni<ObjectNode>>> stages = new TreeMap<>();
     for (ObjectNode object : plan.apply()) {
       stages

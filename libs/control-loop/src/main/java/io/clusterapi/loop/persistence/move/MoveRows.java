@@ -134,10 +134,13 @@ public class MoveRows {
                     Tuple.of(Mapper.json().valueToTree(clusters).toString())));
   }
 
-  public Uni<Void> removeHeld(ClusterName cluster) {
+  public Uni<Void> removeHeld(List<ClusterName> clusters) {
     return asLeader(
-        "delete from held_cluster where namespace = $1 and cluster = $2",
-        Tuple.of(cluster.namespace(), cluster.name()));
+        "delete from held_cluster where (namespace, cluster) in"
+            + " (select * from unnest($1::text[], $2::text[]))",
+        Tuple.of(
+            clusters.stream().map(ClusterName::namespace).toArray(String[]::new),
+            clusters.stream().map(ClusterName::name).toArray(String[]::new)));
   }
 
   /** The next reconciliation that reads their clusters collects the dependants of these owners. */

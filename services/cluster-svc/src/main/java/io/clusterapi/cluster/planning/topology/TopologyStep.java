@@ -233,7 +233,7 @@ public final class TopologyStep {
   }
 
   /** Changes of a paused class reach its Clusters when it is resumed. */
-  private static boolean isHeldBack(ClusterClass found) {
+  public static boolean isHeldBack(ClusterClass found) {
     Map<String, String> annotations = found.getMetadata().getAnnotations();
     return annotations != null
         && annotations.containsKey(Clusters.PAUSED)
