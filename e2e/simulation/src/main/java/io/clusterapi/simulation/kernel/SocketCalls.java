@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.FileDescriptor;
 import java.io.IOException;
 import java.lang.reflect.Method;
+import java.net.NoRouteToHostException;
 import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.StandardSocketOptions;
@@ -178,6 +179,15 @@ public final class SocketCalls {
     if (simulated) {
       socket.setTcpNoDelay(true);
     }
+  }
+
+  @Replaces("java.nio.channels.SocketChannel.connect")
+  public static boolean connect(SocketChannel channel, SocketAddress address) throws IOException {
+    Task me = Scheduler.currentTask();
+    if (me != null && me.process.isCutOff(address)) {
+      throw new NoRouteToHostException("No route to host");
+    }
+    return channel.connect(address);
   }
 
   @Replaces("java.nio.channels.ServerSocketChannel.accept")

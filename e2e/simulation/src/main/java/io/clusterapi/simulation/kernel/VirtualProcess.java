@@ -2,9 +2,12 @@ package io.clusterapi.simulation.kernel;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketAddress;
 import java.nio.channels.Channel;
 import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -33,6 +37,7 @@ public final class VirtualProcess {
   private final List<Runnable> afterEnd = new ArrayList<>();
   private int pruneAt = 64;
   private boolean alive = true;
+  private Predicate<InetSocketAddress> unreachable = address -> false;
 
   /** How far its wall clock is ahead of the simulation's. */
   long clockOffsetNanos;
@@ -151,6 +156,23 @@ public final class VirtualProcess {
     sockets.clear();
     scheduler.unwind(this);
     afterEnd.forEach(Runnable::run);
+  }
+
+  /** Breaks its channels to these addresses, and lets no new one connect until the next call. */
+  public void cutOff(Predicate<InetSocketAddress> addresses) throws IOException {
+    unreachable = addresses;
+    for (Closeable socket : sockets) {
+      if (socket instanceof SocketChannel channel
+          && channel.isConnected()
+          && isCutOff(channel.getRemoteAddress())) {
+        // Its selector would not report a closed channel.
+        channel.shutdownInput().shutdownOutput();
+      }
+    }
+  }
+
+  boolean isCutOff(SocketAddress address) {
+    return address instanceof InetSocketAddress remote && unreachable.test(remote);
   }
 
   void opened(Closeable socket) {

@@ -134,6 +134,7 @@ public final class ApiServer implements Handler<HttpServerRequest>, AutoCloseabl
     } else if (path.equals("/metrics")) {
       request.response().putHeader("Content-Type", "text/plain; version=0.0.4").end(metrics.text());
     } else if (path.equals("/")) {
+      metrics.countCall("get", "");
       ObjectNode paths = Json.object();
       paths.putArray("paths").add("/api").add("/apis").add("/healthz").add("/version");
       Call.answer(request, 200, paths);
@@ -205,6 +206,7 @@ public final class ApiServer implements Handler<HttpServerRequest>, AutoCloseabl
     }
     cluster.requireStorage();
     metrics.count(type);
+    metrics.countCall(call.verb(), type.plural());
     boolean review = Reviews.TYPES.contains(type);
     if (review && !call.verb().equals("create")) {
       throw ApiException.methodNotAllowed();

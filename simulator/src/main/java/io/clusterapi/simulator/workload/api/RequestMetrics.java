@@ -4,8 +4,9 @@ import io.clusterapi.simulator.workload.store.ResourceType;
 import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 
-/** The metrics about deprecated APIs. All API servers of a simulated cluster share them. */
+/** The metrics about requests. All API servers of a simulated cluster share them. */
 final class RequestMetrics {
   /** The release that removes each deprecated version that is served. */
   private static final Map<String, String> REMOVALS =
@@ -13,6 +14,8 @@ final class RequestMetrics {
 
   private final Instant startedAt;
   private final Map<ResourceType, Long> requests = new ConcurrentHashMap<>();
+
+  private final Map<String, Long> calls = new ConcurrentSkipListMap<>();
 
   RequestMetrics(Instant startedAt) {
     this.startedAt = startedAt;
@@ -22,6 +25,13 @@ final class RequestMetrics {
     if (REMOVALS.containsKey(type.apiVersion())) {
       requests.merge(type, 1L, Long::sum);
     }
+  }
+
+  /**
+   * @param resource its plural, or empty for the path {@code /}
+   */
+  void countCall(String verb, String resource) {
+    calls.merge("resource=\"%s\",verb=\"%s\"".formatted(resource, verb), 1L, Long::sum);
   }
 
   /** Prometheus' text format. */
@@ -37,6 +47,9 @@ final class RequestMetrics {
               "apiserver_requested_deprecated_apis{%s,removed_release=\"%s\"} 1\n"
                   .formatted(labels, REMOVALS.get(type.apiVersion())));
         });
+    calls.forEach(
+        (labels, count) ->
+            text.append("apiserver_request_duration_seconds_count{%s} %d\n".formatted(labels, count)));
     return text + "process_start_time_seconds " + startedAt.getEpochSecond() + "\n";
   }
 }
