@@ -10,6 +10,7 @@ controlplane-svc:
   capi.snapshots.endpoints: The allowed values of `spec.s3.endpoint`, separated by commas; `*` allows all but link-local addresses.
   capi.snapshots.call-timeout: Timeout for each S3 call, which transfers at most 5 MiB.
   capi.pki.key-pool-size: Number of RSA keys to generate in advance. A cluster needs five.
+  capi.installation.files: The settings and key files that scheduled backups include, separated by commas. A server installation sets it.
   capi.pki.management-directory: The directory `pki` of a local stack, whose [certificates](../guide/certificates.md#the-management-plane) controlplane-svc renews. `./capi` sets it.
   capi.data-directory: Directory of a database on the same server. `get safety` warns if the backups share its disk. `./capi` sets it.
   capi.backup.directory: Turns on [scheduled backups](../guide/scheduled-backups.md) to this absolute path; all replicas need the same volume.

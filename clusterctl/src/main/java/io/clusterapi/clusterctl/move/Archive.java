@@ -1,6 +1,7 @@
 package io.clusterapi.clusterctl.move;
 
 import static io.clusterapi.model.archive.ArchiveWriter.INDEX;
+import static io.clusterapi.model.archive.ArchiveWriter.INSTALLATION;
 import static io.clusterapi.model.archive.ArchiveWriter.SALT;
 
 import com.fasterxml.jackson.core.type.TypeReference;
@@ -11,6 +12,7 @@ import io.clusterapi.model.Owner;
 import io.clusterapi.model.archive.ArchiveCipher;
 import io.clusterapi.model.archive.ArchiveIndex;
 import io.clusterapi.model.archive.ArchiveWriter;
+import io.clusterapi.model.archive.InstallationFiles;
 import io.clusterapi.model.archive.Pages;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MoveItem;
@@ -153,7 +155,31 @@ final class Archive implements Store {
 
   private Archive verified() {
     Pages.of(plan().all()).forEach(this::read);
+    installation();
     return this;
+  }
+
+  /** Empty unless the archive was written on a server installation. */
+  Optional<InstallationFiles> installation() {
+    try (ZipFile zip = new ZipFile(file.toFile())) {
+      if (zip.getEntry(INSTALLATION) == null) {
+        // The index does not list this part, so its damaged name shows only as an extra entry.
+        if (zip.size() > plan().all().size() + List.of(SALT, INDEX).size()) {
+          throw damaged(file);
+        }
+        return Optional.empty();
+      }
+      InstallationFiles files =
+          Mapper.json()
+              .readValue(
+                  cipher.decrypt(INSTALLATION, bytes(zip, INSTALLATION)), InstallationFiles.class);
+      if (files == null || files.contents() == null || files.contents().containsValue(null)) {
+        throw damaged(file);
+      }
+      return Optional.of(files);
+    } catch (IOException | GeneralSecurityException e) {
+      throw damaged(file);
+    }
   }
 
   Optional<ArchiveIndex.OfPlane> backup() {

@@ -4,6 +4,7 @@ import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.archive.BackupSession;
 import io.clusterapi.model.archive.BackupSource;
+import io.clusterapi.model.archive.InstallationFiles;
 import io.clusterapi.model.move.BackupParticipant;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Writes a backup of a management plane to a file. */
 public final class PlaneBackup {
@@ -18,6 +20,16 @@ public final class PlaneBackup {
 
   /** Writes a new file, and returns a line for the user. */
   public static String write(Plane plane, Path file, String passphrase, Instant now) {
+    return write(plane, Optional.empty(), file, passphrase, now);
+  }
+
+  /** The same for a command that runs on the management plane's own server. */
+  public static String write(
+      Plane plane,
+      Optional<InstallationFiles> installation,
+      Path file,
+      String passphrase,
+      Instant now) {
     if (Files.exists(file)) {
       throw new Failure(file + " exists. A backup never replaces a file.", "Specify a new file.");
     }
@@ -25,7 +37,11 @@ public final class PlaneBackup {
     plane.owners().forEach(owner -> services.put(owner, plane.backups(owner)));
     BackupSource source =
         new BackupSource(
-            plane.version(), plane.identityNamespaces(), services, owner -> !plane.runs(owner));
+            plane.version(),
+            plane.identityNamespaces(),
+            services,
+            owner -> !plane.runs(owner),
+            () -> installation);
     try (BackupSession session = new BackupSession(source)) {
       BackupSession.Contents contents = session.list(Long.MAX_VALUE);
       Refusal.ifAny(contents.problems());

@@ -2,6 +2,7 @@ package io.clusterapi.certificates;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -15,12 +16,17 @@ public final class PrivateFiles {
 
   /** Replaces the file in one step. After a power cut it has the old or the new text. */
   public static void write(Path file, String text) throws IOException {
+    write(file, text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** The same for binary content. */
+  public static void write(Path file, byte[] content) throws IOException {
     createDirectory(file.getParent());
     Path fresh = file.resolveSibling(file.getFileName() + ".new");
     Files.deleteIfExists(fresh);
     Files.createFile(
         fresh, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-    Files.writeString(fresh, text, StandardOpenOption.WRITE, StandardOpenOption.DSYNC);
+    Files.write(fresh, content, StandardOpenOption.WRITE, StandardOpenOption.DSYNC);
     Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
@@ -34,6 +35,9 @@ public final class ArchiveWriter {
   public static final String SALT = "salt.v1";
 
   public static final String INDEX = "index";
+
+  /** The optional part with the {@link InstallationFiles}. Releases before 0.8 ignore it. */
+  public static final String INSTALLATION = "installation";
 
   private static final int BUFFER = 64 * 1024;
 
@@ -61,6 +65,16 @@ public final class ArchiveWriter {
       Iterable<List<MoveEntry>> batches,
       Function<List<MoveEntry>, List<MoveItem>> source)
       throws IOException {
+    write(out, index, Optional.empty(), batches, source);
+  }
+
+  void write(
+      OutputStream out,
+      ArchiveIndex<?> index,
+      Optional<InstallationFiles> installation,
+      Iterable<List<MoveEntry>> batches,
+      Function<List<MoveEntry>, List<MoveItem>> source)
+      throws IOException {
     parts = 0;
     MessageDigest digest = sha256();
     try (ZipOutputStream zip =
@@ -71,6 +85,9 @@ public final class ArchiveWriter {
       zip.putNextEntry(new ZipEntry(SALT));
       zip.write(salt);
       put(zip, INDEX, index);
+      if (installation.isPresent()) {
+        put(zip, INSTALLATION, installation.get());
+      }
       for (List<MoveEntry> batch : batches) {
         putAll(zip, batch, source);
       }
@@ -114,7 +131,10 @@ public final class ArchiveWriter {
     try (InputStream file = new BufferedInputStream(new DigestInputStream(stored, digest), BUFFER);
         ZipInputStream zip = new ZipInputStream(file)) {
       for (ZipEntry part = zip.getNextEntry(); part != null; part = zip.getNextEntry()) {
-        if (!part.getName().equals(SALT) && !part.getName().equals(INDEX)) {
+        if (part.getName().equals(INSTALLATION)) {
+          Mapper.json()
+              .readValue(cipher.decrypt(INSTALLATION, zip.readAllBytes()), InstallationFiles.class);
+        } else if (!part.getName().equals(SALT) && !part.getName().equals(INDEX)) {
           Mapper.json()
               .readValue(cipher.decrypt(part.getName(), zip.readAllBytes()), MoveItem.class);
           found++;

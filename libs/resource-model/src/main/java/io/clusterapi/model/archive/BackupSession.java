@@ -100,6 +100,7 @@ public final class BackupSession implements AutoCloseable {
             plane.identityNamespaces(),
             new Plan(namespaces, moved.entries(), copied.entries(), declared.values()),
             new ArchiveIndex.OfPlane(takenAt.truncatedTo(ChronoUnit.SECONDS), findUncollected())),
+        plane.installation().get(),
         () -> Stream.concat(copied.batches().stream(), moved.batches().stream()).iterator(),
         this::read);
   }

@@ -8,18 +8,30 @@ import io.clusterapi.model.move.MoveItem;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * A management plane, as a backup reads it.
  *
  * @param services in the order in which they are read
  * @param isMissing whether a provider may have stored objects, but is not among the services
+ * @param installation reads the files of the server, if the backup is written on one
  */
 public record BackupSource(
     String version,
     Map<Owner, String> identityNamespaces,
     Map<Owner, BackupParticipant> services,
-    Predicate<Owner> isMissing) {
+    Predicate<Owner> isMissing,
+    Supplier<Optional<InstallationFiles>> installation) {
+
+  /** A management plane that is read only through its API. */
+  public BackupSource(
+      String version,
+      Map<Owner, String> identityNamespaces,
+      Map<Owner, BackupParticipant> services,
+      Predicate<Owner> isMissing) {
+    this(version, identityNamespaces, services, isMissing, Optional::empty);
+  }
 
   /**
    * A provider that is switched off still has its tables, and would keep the cluster's machines.

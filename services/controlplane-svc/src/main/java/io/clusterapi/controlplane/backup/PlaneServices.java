@@ -9,6 +9,7 @@ import io.clusterapi.model.Owner;
 import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.ProviderDescriptor;
 import io.clusterapi.model.archive.BackupSource;
+import io.clusterapi.model.archive.InstallationFiles;
 import io.clusterapi.model.archive.RemoteBackups;
 import io.clusterapi.model.move.BackupParticipant;
 import io.clusterapi.model.move.MoveParticipant;
@@ -16,6 +17,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.mutiny.sqlclient.Pool;
 import io.vertx.pgclient.PgException;
 import jakarta.inject.Singleton;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,10 +31,13 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.jboss.logging.Logger;
 
 /** Finds the services of this management plane, and takes the steps of a backup in them. */
 @Singleton
 class PlaneServices implements BackupJob.Plane {
+  private static final Logger LOG = Logger.getLogger(PlaneServices.class);
   private static final Duration STEP_TIMEOUT = Duration.ofSeconds(60);
 
   /** Every service with a store has this table. Any role may read the catalog. */
@@ -43,12 +48,19 @@ class PlaneServices implements BackupJob.Plane {
   private final ServiceClient client;
   private final Pool pool;
   private final Config config;
+  private final Optional<String> installationFiles;
 
-  PlaneServices(MoveParticipant self, ServiceClient client, Pool pool, Config config) {
+  PlaneServices(
+      MoveParticipant self,
+      ServiceClient client,
+      Pool pool,
+      Config config,
+      @ConfigProperty(name = "capi.installation.files") Optional<String> installationFiles) {
     this.self = self;
     this.client = client.waiting(STEP_TIMEOUT.toMillis());
     this.pool = pool;
     this.config = config;
+    this.installationFiles = installationFiles;
   }
 
   @Override
@@ -83,7 +95,15 @@ class PlaneServices implements BackupJob.Plane {
         owner ->
             !services.containsKey(owner)
                 && missing.computeIfAbsent(
-                    owner, any -> mayHaveRows(owner, "resource", schemas) || answers(owner)));
+                    owner, any -> mayHaveRows(owner, "resource", schemas) || answers(owner)),
+        this::readInstallation);
+  }
+
+  /** Each backup reads the files again, since an operator replaces keys without a restart. */
+  private Optional<InstallationFiles> readInstallation() {
+    return installationFiles
+        .map(files -> Stream.of(files.split(",")).map(Path::of).toList())
+        .map(files -> InstallationFiles.read(files, LOG::warn));
   }
 
   /** A schema with a name of the operator's choice may belong to any provider. */
