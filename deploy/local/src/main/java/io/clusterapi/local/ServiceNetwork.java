@@ -44,7 +44,9 @@ public record ServiceNetwork(Options options) {
     if (service == Component.GATEWAY) {
       keys.put("capi.http.shutdown-delay", "5s");
       keys.put("capi.gateway.shutdown-timeout", "10s");
+      keys.put("capi.gateway.readiness-includes-services", "true");
     } else {
+      keys.put("capi.installation.server-address", address().get());
       keys.put("capi.http.shutdown-delay", "2s");
       keys.put("capi.http.host", address().get().contains(":") ? "::" : "0.0.0.0");
       keys.put("capi.http.advertised-host", address().get());

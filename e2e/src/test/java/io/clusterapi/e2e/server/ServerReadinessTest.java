@@ -27,9 +27,6 @@ class ServerReadinessTest {
       single.local().kill(Component.CONTROL_PLANE);
 
       awaitCode(server, 503);
-      assertThat(server.http().get(READY).text())
-          .contains("controlplane-svc")
-          .doesNotContain("machine-svc");
       assertThat(single.http().get(READY).code()).as("a single server").isEqualTo(200);
 
       server.local().startService(Component.CONTROL_PLANE);

@@ -27,6 +27,7 @@ public class Database {
   public static final String REQUIRE_PRIMARY = DatabaseSettings.REQUIRE_PRIMARY;
 
   private final DatabaseSettings settings;
+  private final Optional<String> serverAddress;
   private final PoolConnections poolConnections;
 
   /** The server does not answer, is starting, or is not the primary. */
@@ -53,6 +54,7 @@ public class Database {
           key -> settings.apply(key).map(String::strip).filter(value -> !value.isEmpty());
       Duration timeout = callTimeout(set.apply(PREFIX + "call-timeout").orElse("10S"));
       this.settings = DatabaseSettings.of(set, timeout);
+      this.serverAddress = set.apply("capi.installation.server-address");
     } catch (WrongSetting e) {
       throw new ConfigurationException(e.getMessage());
     }
@@ -75,6 +77,11 @@ public class Database {
   /** The schema of this service's tables. */
   public String schema() {
     return settings.schema();
+  }
+
+  /** The address under which the database lists this server, if it is one of several. */
+  public Optional<String> serverAddress() {
+    return serverAddress;
   }
 
   /** The statements a session has to begin with. */

@@ -110,6 +110,15 @@ public class Leadership implements HealthIndicator {
     return new Superseded();
   }
 
+  /** Ends this process, because its server no longer belongs to the installation. */
+  void removed(String server) {
+    if (end()) {
+      LOG.errorf(
+          "the server %s was removed from the installation; this process is exiting", server);
+      exit.run();
+    }
+  }
+
   /** Stops all acts for good. Answers whether this is the first call. */
   synchronized boolean end() {
     boolean first = !ended;

@@ -46,6 +46,7 @@ final class LockSession {
           + " from leadership l, sharing s, compatibility f, clock c"
           + " left join partition_owner p on true";
 
+  private static final String REMOVED_SERVERS = "capi_installation.removed_server";
   private static final String NO_CONNECTION = "08003";
 
   private final Database database;
@@ -83,6 +84,12 @@ final class LockSession {
   /** Fails if the server has ended the session. It only reads the socket, and sends nothing. */
   void requireOpen() throws SQLException {
     connection().unwrap(PGConnection.class).getNotifications(1);
+  }
+
+  /** Whether {@code capi server remove} has removed the server with this address. */
+  boolean isRemoved(String server) throws SQLException {
+    return exists(REMOVED_SERVERS)
+        && number("select count(*) from " + REMOVED_SERVERS + " where address = ?", server) > 0;
   }
 
   /** Whether this session has the leader's lock. */

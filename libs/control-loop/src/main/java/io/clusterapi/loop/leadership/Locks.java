@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -99,7 +100,9 @@ public class Locks {
   private synchronized void askFirst(Duration patience) {
     try {
       session.open();
-      standBy(patience);
+      if (!stopIfRemoved()) {
+        standBy(patience);
+      }
     } catch (SQLException e) {
       loseSession(e);
     }
@@ -255,11 +258,25 @@ public class Locks {
   private synchronized Duration step() throws SQLException {
     session.open();
     session.tolerate(silence());
+    if (stopIfRemoved()) {
+      return Duration.ZERO;
+    }
     if (leadership.findDatabase()) {
       LOG.info("the database answers again");
       newLocksFrom = System.nanoTime() + HOLDERS_FIRST.toNanos();
     }
     return ownership.hasJoined() || join() ? keepPartitions() : standBy(KEEP);
+  }
+
+  /** A server that was cut off may have been removed meanwhile. Returns whether it was. */
+  private boolean stopIfRemoved() throws SQLException {
+    Optional<String> server = database.serverAddress();
+    if (server.isEmpty() || !session.isRemoved(server.get())) {
+      return false;
+    }
+    leadership.removed(server.get());
+    stop();
+    return true;
   }
 
   /** Active replicas join the epoch that the leader has opened. A sole owner is the leader. */

@@ -56,7 +56,8 @@ class LeadershipTest {
             "capi.postgres.url", addresses.reactiveUrl(),
             "capi.postgres.username", addresses.username(),
             "capi.postgres.password", addresses.password(),
-            "capi.postgres.schema", schema);
+            "capi.postgres.schema", schema,
+            "capi.installation.server-address", schema);
     database = new Database(key -> Optional.ofNullable(settings.get(key)));
     new Migration(database).run();
     pool =
@@ -218,6 +219,23 @@ class LeadershipTest {
     assertThat(askAsReleased("select epoch from sharing")).isZero();
     assertThat(askAsReleased("select claim_partition(7, 3, 6)")).isZero();
     assertThat(askAsReleased("select drop_partitions()::int")).isZero();
+  }
+
+  @Test
+  void theProcessesOfARemovedServerEndAndNeverLeadAgain() throws SQLException {
+    HandReplica leader = lead(process());
+    HandReplica standby = standBy();
+    run("create schema if not exists capi_installation");
+    run("create table if not exists capi_installation.removed_server (address text primary key)");
+
+    run("insert into capi_installation.removed_server values ('%s')".formatted(schema));
+
+    HandReplica restarted = process();
+    assertThat(restarted.ended).isTrue();
+    assertThat(restarted.ledAtOnce).isFalse();
+    until(() -> leader.ended.get() && standby.ended.get());
+    assertThat(leader.leadership.isHeld()).isFalse();
+    until(() -> count(locksOf(leaderLock)) == 0);
   }
 
   private HandReplica process() {
