@@ -1,5 +1,6 @@
 package io.clusterapi.e2e.server;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.embedded.ClientListener;
 import io.clusterapi.embedded.DatabaseTls;
@@ -125,6 +126,11 @@ final class CompanyServers implements AutoCloseable {
                     && entry.path("action").asText().equals("create"))
         .map(entry -> entry.path("name").asText())
         .toList();
+  }
+
+  /** Every write to the simulated cloud so far. */
+  List<JsonNode> ledger() {
+    return LedgerReader.read(cloud.port(Component.SIMULATOR), false);
   }
 
   /** The hosts of all services' leaders. */

@@ -30,6 +30,11 @@ class HighAvailabilityTest {
   private static final String KUBECTL = "kubectl --kubeconfig /var/lib/capi/admin.kubeconfig ";
   private static final String SETTINGS = "/etc/capi/capi.properties";
 
+  private static final String BACKUPS = "/var/backups/capi";
+  private static final String READY = "curl -skf https://127.0.0.1/q/health/ready";
+  private static final String JOIN =
+      "sudo capi server join capi.join --key-file capi.join.key --address ";
+
   @RegisterExtension static final DataCenter site = new DataCenter();
 
   private CompanyServers company;
@@ -46,6 +51,9 @@ class HighAvailabilityTest {
       installWithACluster();
       moveTheData();
       join();
+      takeAServerWithAStoppedServiceOut();
+      removeADisconnectedServer();
+      compareKeys();
       loseTheLeaderDuringAClusterUpgrade();
       upgradeOneAtATime();
       removeTheSecond();
@@ -57,6 +65,10 @@ class HighAvailabilityTest {
     company.route(one);
     company.route(two);
     company.writeCredentials(one.root());
+    // Left to themselves, the two servers give the user capi different IDs.
+    one.root().run("useradd --system other");
+    mountBackups(one);
+    mountBackups(two);
     one.root().run("dpkg -i " + site.deb());
     one.root().run("capi install --cloud real --url https://capi.example.com");
     one.root().run("capi kubeconfig --external > capi.kubeconfig");
@@ -69,6 +81,15 @@ class HighAvailabilityTest {
     awaitMachines(one, "v1.34.6");
   }
 
+  /** Stands for a network file system, until the server's next boot. */
+  private void mountBackups(Server server) {
+    server
+        .root()
+        .run(
+            "mkdir -p %1$s %2$s; mount --bind %1$s %2$s"
+                .formatted(site.shared().resolve("backups"), BACKUPS));
+  }
+
   private void moveTheData() throws Exception {
     Login root = one.root();
     String page = Files.readString(Settings.root().resolve("docs/guide/" + PAGE));
@@ -77,10 +98,13 @@ class HighAvailabilityTest {
     root.write(SETTINGS, external.replace("username=capi", "username=unknown"));
     assertThat(root.fail("capi install"))
         .contains("capi.postgres.username", "capi.kafka.username", "Nothing was changed");
+    List<Step> steps = Page.read(PAGE).steps("Move the data");
+    root.write(SETTINGS, external + "capi.local.kafka.external-address=capi.example.com:9093\n");
+    assertThat(root.fail(steps.get(1).commands().get(0))).contains("only to the embedded broker");
     root.write(SETTINGS, external);
     assertThat(root.fail("capi install")).contains("is empty, and this server's data is in");
 
-    follow(one, Page.read(PAGE).steps("Move the data"));
+    follow(one, steps);
 
     assertThat(root.run("systemctl list-units 'capi-*'"))
         .doesNotContain("capi-kafka", "capi-postgres");
@@ -100,12 +124,7 @@ class HighAvailabilityTest {
     }
     List<Step> steps = Page.read(PAGE).steps("Add a server");
     follow(two, steps.subList(0, 1));
-    assertThat(
-            two.admin()
-                .fail(
-                    "sudo capi server join capi.join --key-file capi.join.key --address "
-                        + one.address()))
-        .contains("network interface of this server");
+    assertThat(two.admin().fail(JOIN + one.address())).contains("network interface of this server");
     two.root().run("test ! -e /etc/capi");
 
     follow(two, steps.subList(1, 3));
@@ -113,6 +132,39 @@ class HighAvailabilityTest {
     assertThat(one.root().run("capi server list")).contains(two.address());
     assertThat(two.guest().run("curl -sk https://%s:18083/api/v1/secrets".formatted(one.address())))
         .contains("\"code\":401");
+    for (Server server : List.of(one, two)) {
+      server.serviceUser().run("test -w " + BACKUPS);
+    }
+    one.root().run("chown root " + BACKUPS);
+    assertThat(one.root().fail("capi status")).contains("cannot write to " + BACKUPS);
+    one.root().run("chown capi " + BACKUPS);
+  }
+
+  private void takeAServerWithAStoppedServiceOut() {
+    two.root().eventually(READY);
+    two.root().run("systemctl stop capi-controlplane-svc");
+    two.root().eventually("! " + READY);
+    one.root().run(READY);
+    two.root().run("systemctl start capi-controlplane-svc");
+    two.root().eventually(READY);
+  }
+
+  private void removeADisconnectedServer() {
+    two.disconnect();
+    one.root().run("capi server remove " + two.address());
+    two.reconnect();
+
+    two.root().eventually("test $(systemctl list-units --failed --no-legend 'capi-*' | wc -l) = 5");
+    two.root().fail("pgrep -u capi");
+    assertThat(two.root().fail("capi status")).contains("was removed");
+    assertThat(two.root().fail("capi install")).contains("was removed");
+    assertThat(one.root().run("capi server list")).doesNotContain(two.address());
+
+    two.admin().run(JOIN + two.address());
+    assertThat(one.root().run("capi server list")).contains(two.address());
+  }
+
+  private void compareKeys() {
     String tokens = "/var/lib/capi/secrets/api-tokens.csv";
     one.root().run("echo $(openssl rand -hex 24),ci,ci >> " + tokens);
     assertThat(one.root().fail("capi server list")).contains("differs", "api-tokens.csv");
@@ -148,7 +200,8 @@ class HighAvailabilityTest {
     assertThat(two.root().fail("capi upgrade apply")).contains("No other server is ready");
     one.powerOn();
     company.route(one);
-    one.root().eventually("curl -skf https://127.0.0.1/q/health/ready && capi status");
+    mountBackups(one);
+    one.root().eventually(READY + " && capi status");
     assertThat(changeRelease(two, one, "Upgrade", next)).contains(one.address() + " runs release");
     assertThat(changeRelease(one, two, "Upgrade", next))
         .contains("The feature level is " + DataFormat.builtIn().featureLevel());
@@ -175,6 +228,7 @@ class HighAvailabilityTest {
     List<Step> steps = Page.read(PAGE).steps("Remove a server");
     follow(two, steps.subList(0, 1));
     follow(one, steps.subList(1, 2));
+    one.serviceUser().run("ls %s/*/*.capi".formatted(BACKUPS));
     assertThat(one.root().run("capi server list")).doesNotContain(two.address());
   }
 

@@ -6,6 +6,7 @@ import io.clusterapi.local.LocalSettings;
 import io.clusterapi.local.Options;
 import io.clusterapi.local.StateFolder;
 import io.clusterapi.local.install.Installation;
+import io.clusterapi.local.install.SystemFiles;
 import io.clusterapi.local.settings.SettingsFile;
 import io.clusterapi.local.terminal.Terminal;
 import io.clusterapi.text.TerminalWriter;
@@ -34,6 +35,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       DownCommand.class,
       InstallCommand.class,
       UninstallCommand.class,
+      BackupCommand.class,
       ServerCommand.class,
       RunCommand.class,
       StatusCommand.class,
@@ -61,11 +63,16 @@ public final class Capi implements Runnable {
 
   private final Path project;
   private final Terminal terminal;
-  private final Installation server = Installation.onThisServer();
+  private final Installation server;
   private LocalSettings settings;
 
   Capi(Path project, Terminal terminal) {
+    this(project, terminal, Installation.onThisServer());
+  }
+
+  Capi(Path project, Terminal terminal, Installation server) {
     this.project = project;
+    this.server = server;
     this.terminal = terminal;
   }
 
@@ -126,8 +133,20 @@ public final class Capi implements Runnable {
     }
   }
 
+  /** Whether root runs the Debian package without an installation, or a stack of its own. */
+  boolean lacksInstallation() {
+    return server.isRoot()
+        && !server.exists()
+        && !server.host().environment().containsKey("CAPI_LOCAL_STATE")
+        && SystemFiles.resolve(project)
+            .equals(SystemFiles.resolve(server.layout().systemPackage()));
+  }
+
   /** The failure of a command that needs running processes. */
   Failure notRunning() {
+    if (lacksInstallation()) {
+      return new Failure("Nothing is installed on this server.", "Run: sudo capi install");
+    }
     return installation().isPresent()
         ? new Failure(
             "The installation is not running.", "Start it: sudo systemctl start capi.target")
@@ -137,6 +156,13 @@ public final class Capi implements Runnable {
   /** Where commands write kubeconfigs. On an installation, that is the caller's own directory. */
   StateFolder output() {
     return installation().isPresent() ? new StateFolder(StateFolder.standard(project)) : state();
+  }
+
+  /** How the user calls kubectl with a kubeconfig that this command has written. */
+  String kubectl(Path kubeconfig) {
+    return (installation().isPresent() ? "sudo " : "")
+        + "kubectl --kubeconfig "
+        + NextSteps.shown(project, kubeconfig);
   }
 
   /** Warns of the settings that {@code capi install} would reject. */

@@ -1,6 +1,7 @@
 package io.clusterapi.local.command;
 
 import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.clusterctl.move.BackupSummary;
 import io.clusterapi.local.ProgramFiles;
 import io.clusterapi.local.StackRecords;
 import io.clusterapi.local.install.AccessSetup;
@@ -17,6 +18,8 @@ import io.clusterapi.local.install.StartMonitor;
 import io.clusterapi.local.install.Takeover;
 import io.clusterapi.local.server.MemberSetup;
 import io.clusterapi.local.server.ReleaseFormat;
+import io.clusterapi.local.server.RestoreRecord;
+import io.clusterapi.local.server.ServerRestore;
 import io.clusterapi.local.server.StorageChecks;
 import io.clusterapi.local.settings.SettingCatalog;
 import io.clusterapi.local.settings.SettingType;
@@ -77,6 +80,20 @@ final class InstallCommand implements Callable<Integer> {
           "Takes over the clusters and settings of a stopped local stack. Specify its package, checkout or state directory.")
   private Path from;
 
+  @Option(
+      names = "--restore",
+      paramLabel = "FILE",
+      description =
+          "Restores a lost server from its backup: the settings, the keys and the clusters. Exits with 3 if clusters are held.")
+  private Path backup;
+
+  @Option(
+      names = "--passphrase-file",
+      paramLabel = "FILE",
+      description =
+          "File that contains the backup's passphrase, or /dev/stdin. Default: prompt for it.")
+  private Path passphraseFile;
+
   @Option(names = "--dry-run", description = "Runs the checks and shows the plan. Changes nothing.")
   private boolean dryRun;
 
@@ -100,37 +117,99 @@ final class InstallCommand implements Callable<Integer> {
     requirePackage(capi);
     Installation installation = capi.server();
     installation.requireRoot();
-    Terminal terminal = capi.terminal();
+    if (backup == null && passphraseFile != null) {
+      throw new Failure(
+          "--passphrase-file only applies to --restore.", "Remove it, or add --restore.");
+    }
+    if (backup != null && from != null) {
+      throw new Failure("--restore and --from each bring their own data.", "Remove one.");
+    }
     try (StackRecords.Lock lock = dryRun ? () -> {} : installation.lock()) {
-      InstallPlan plan =
-          new InstallPlanner(installation, steps(), terminal::line)
-              .plan(
-                  release(capi),
-                  overrides(),
-                  Optional.ofNullable(from).map(path -> Takeover.find(installation, path)));
-      // Without a running database, capi run --prepare checks this.
-      if (installation.exists()
-          && new StackRecords(plan.options().state())
-              .running()
-              .keySet()
-              .containsAll(installation.systemd().components())) {
-        StoredCloudChoice.of(installation.options()).check(CloudChoice.of(plan.options()));
-      }
-      Installer installer = new Installer(installation, steps(), terminal::line);
-      terminal.line("The preflight checks passed.");
-      installer.describe(plan).forEach(line -> terminal.line("- " + line));
-      if (dryRun) {
-        terminal.line("This was a dry run. Nothing was changed.");
-        return 0;
-      }
-      installer.apply(plan);
-      finish(plan, terminal);
+      return backup == null ? install(installation) : restore(installation);
+    }
+  }
+
+  private int install(Installation installation) throws IOException {
+    Optional<Failure> unfinished = new RestoreRecord(installation).findUnfinished();
+    if (unfinished.isPresent()) {
+      throw unfinished.get();
+    }
+    InstallPlan plan =
+        new InstallPlanner(installation, steps(), capi.terminal()::line)
+            .plan(
+                release(capi),
+                overrides(),
+                Optional.ofNullable(from).map(path -> Takeover.find(installation, path)));
+    apply(plan);
+    if (!dryRun) {
+      finish(plan, capi.terminal());
+    }
+    return 0;
+  }
+
+  private int restore(Installation installation) throws IOException {
+    Terminal terminal = capi.terminal();
+    String passphrase = SecretInput.readPassphrase(passphraseFile);
+    BackupSummary summary = BackupSummary.read(backup.toAbsolutePath(), passphrase);
+    ServerRestore restore = new ServerRestore(installation, steps(), terminal::line);
+    InstallPlan plan = restore.prepare(release(capi), summary, overrides(), dryRun);
+    apply(plan);
+    if (dryRun) {
       return 0;
+    }
+    int exitCode =
+        ObjectRestore.run(
+            summary.file(), passphrase, plan.layout().state().adminKubeconfig(), terminal.out());
+    restore.finish();
+    new StartMonitor(installation, line -> {}).awaitReady(plan.options());
+    awaitHealthy(plan, terminal);
+    printNextSteps(plan, terminal);
+    plan.options()
+        .access()
+        .externalUrl()
+        .ifPresent(
+            url ->
+                terminal.line("DNS             Point %s at this server".formatted(url.getHost())));
+    if (exitCode != 0) {
+      terminal.line("Held clusters   sudo clusterctl restore --status");
+    }
+    return exitCode;
+  }
+
+  /** Shows the plan, and carries it out unless this is a dry run. */
+  private void apply(InstallPlan plan) throws IOException {
+    Installation installation = plan.installation();
+    Terminal terminal = capi.terminal();
+    // Without a running database, capi run --prepare checks this.
+    if (installation.exists()
+        && new StackRecords(plan.options().state())
+            .running()
+            .keySet()
+            .containsAll(installation.systemd().components())) {
+      StoredCloudChoice.of(installation.options()).check(CloudChoice.of(plan.options()));
+    }
+    Installer installer = new Installer(installation, steps(), terminal::line);
+    terminal.line("The preflight checks passed.");
+    installer.describe(plan).forEach(line -> terminal.line("- " + line));
+    if (dryRun) {
+      terminal.line("This was a dry run. Nothing was changed.");
+    } else {
+      installer.apply(plan);
     }
   }
 
   /** Waits until the installation is healthy, and prints the next steps. */
   static void finish(InstallPlan plan, Terminal terminal) {
+    awaitHealthy(plan, terminal);
+    printNextSteps(plan, terminal);
+    terminal.line(
+        CloudChoice.of(plan.options()) == CloudChoice.sim
+            ? "A first cluster sudo capi quickstart"
+            : "Credentials     Edit %s, then: sudo capi install"
+                .formatted(plan.layout().environment()));
+  }
+
+  private static void awaitHealthy(InstallPlan plan, Terminal terminal) {
     List<String> troubles =
         new StartMonitor(plan.installation(), terminal::line).awaitHealthy(plan.options());
     if (!troubles.isEmpty()) {
@@ -138,17 +217,16 @@ final class InstallCommand implements Callable<Integer> {
           "The installation is running, but is not healthy:\n" + String.join("\n", troubles),
           "Fix the cause, and check with: sudo capi status");
     }
-    CloudChoice clouds = CloudChoice.of(plan.options());
-    terminal.line("The installation is healthy. It uses %s clouds.".formatted(clouds.adjective()));
+    terminal.line(
+        "The installation is healthy. It uses %s clouds."
+            .formatted(CloudChoice.of(plan.options()).adjective()));
+  }
+
+  private static void printNextSteps(InstallPlan plan, Terminal terminal) {
     NextSteps.printForInstallation(terminal, plan.options());
     terminal.line(
         "Settings        Edit %s, then: sudo capi install".formatted(plan.layout().settings()));
     steps().forEach(step -> step.nextSteps(plan).forEach(terminal::line));
-    terminal.line(
-        clouds == CloudChoice.sim
-            ? "A first cluster sudo capi quickstart"
-            : "Credentials     Edit %s, then: sudo capi install"
-                .formatted(plan.layout().environment()));
   }
 
   private static void requirePackage(Capi capi) {

@@ -67,7 +67,7 @@ final class KubeconfigCommand implements Callable<Integer> {
     if (!Files.exists(file)) {
       throw new Failure(
           "There is no kubeconfig yet: the stack creates it at its first start.",
-          "Start it: ./capi up --detach");
+          capi.notRunning().next());
     }
     return file;
   }

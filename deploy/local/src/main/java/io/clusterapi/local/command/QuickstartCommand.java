@@ -150,10 +150,7 @@ final class QuickstartCommand implements Callable<Integer> {
     } else {
       NextSteps.print(capi.terminal(), options);
     }
-    capi.terminal()
-        .line(
-            "The new cluster kubectl --kubeconfig %s get nodes"
-                .formatted(NextSteps.shown(capi.project(), kubeconfig.file())));
+    capi.terminal().line("The new cluster " + capi.kubectl(kubeconfig.file()) + " get nodes");
     kubeconfig.hiddenName().ifPresent(this::sayHidden);
     if (simulated() && capi.installation().isEmpty()) {
       capi.terminal().line("Real nodes      ./capi quickstart --infrastructure docker --name real");
@@ -279,8 +276,8 @@ final class QuickstartCommand implements Callable<Integer> {
                     new Failure(
                         "The Nodes are ready, but Service hello has not answered for %d s."
                             .formatted(timeout),
-                        "See which Pod is not running: kubectl --kubeconfig %s get pods -A"
-                            .formatted(NextSteps.shown(capi.project(), kubeconfig))));
+                        "See which Pod is not running: %s get pods -A"
+                            .formatted(capi.kubectl(kubeconfig))));
     capi.terminal().line("http://hello    " + answer);
     capi.terminal().line("Storage class   " + pod.defaultStorageClass());
   }
@@ -316,10 +313,13 @@ final class QuickstartCommand implements Callable<Integer> {
             """
             Only the cloud's DNS resolves %s,
             so this file uses its IP address. To write it again:
-            ./capi kubeconfig %s%s\
+            %s kubeconfig %s%s\
             """
                 .formatted(
-                    host, namespace.equals("default") ? "" : "-n %s ".formatted(namespace), name));
+                    host,
+                    capi.installation().isPresent() ? "sudo capi" : "./capi",
+                    namespace.equals("default") ? "" : "-n %s ".formatted(namespace),
+                    name));
   }
 
   private void sayEnded(String component) {

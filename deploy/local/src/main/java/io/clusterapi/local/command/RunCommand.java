@@ -14,14 +14,19 @@ import io.clusterapi.local.install.ExecScript;
 import io.clusterapi.local.install.InstallLayout;
 import io.clusterapi.local.install.Installation;
 import io.clusterapi.local.install.Systemd;
+import io.clusterapi.local.server.Membership;
+import io.clusterapi.local.server.RestoreRecord;
+import io.clusterapi.local.server.ServerFiles;
 import io.clusterapi.local.settings.SettingsFile;
 import io.clusterapi.local.terminal.Terminal;
 import io.clusterapi.local.upgrade.UpgradeRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -89,11 +94,36 @@ final class RunCommand implements Callable<Integer> {
               .formatted(options.state().root(), CloudChoice.of(options).adjective()),
           "Check that its disk is mounted, and run: sudo capi install");
     }
+    Optional<Failure> removal = new Membership(installation, Terminal::error).findRemoval();
+    if (removal.isPresent()) {
+      Terminal.error("error: " + removal.get().text());
+      // The gateway has no database, so only this tells it. Its restart ends here too.
+      new StackRecords(options.state())
+          .read(Component.GATEWAY)
+          .flatMap(ProcessRecord::running)
+          .ifPresent(ProcessHandle::destroy);
+      return Systemd.NO_RESTART;
+    }
     installation.findUnappliedChange().ifPresent(change -> Terminal.error("warning: " + change));
-    ChildSettings process = new ProcessDescriptions(options).prepare(component);
+    ChildSettings process =
+        new ProcessDescriptions(optionsOf(component, installation)).prepare(component);
     new ProcessRecord(process.name(), script.get(), process.port()).write(process.recordFile());
     capi.terminal().data(ExecScript.render(process));
     return 0;
+  }
+
+  /** The installation's options, with the settings that depend on its files. */
+  static Options optionsOf(Component component, Installation installation) {
+    Options options = installation.options();
+    Map<String, String> settings = new TreeMap<>(options.serviceSettings());
+    if (component == Component.CONTROL_PLANE) {
+      settings.putAll(new ServerFiles(installation).backupSetting());
+    }
+    // The old credentials already work, and a GitOps tool would create its clusters a second time.
+    if (component == Component.GATEWAY && new RestoreRecord(installation).isOpen()) {
+      settings.put("capi.http.host", "127.0.0.1");
+    }
+    return options.withServiceSettings(settings);
   }
 
   private static void prepareState(Options options) throws IOException {

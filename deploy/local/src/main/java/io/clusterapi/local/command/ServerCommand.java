@@ -1,7 +1,6 @@
 package io.clusterapi.local.command;
 
 import io.clusterapi.clusterctl.ApiClient;
-import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.install.PlaneLevel;
 import io.clusterapi.local.StackRecords;
 import io.clusterapi.local.install.InstallPlan;
@@ -10,10 +9,8 @@ import io.clusterapi.local.install.Installer;
 import io.clusterapi.local.install.Release;
 import io.clusterapi.local.server.Membership;
 import io.clusterapi.local.server.ServerJoin;
-import io.clusterapi.local.settings.SettingsFile;
 import io.clusterapi.local.terminal.ShellWord;
 import io.clusterapi.local.terminal.Terminal;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -64,7 +61,7 @@ final class ServerCommand {
           Path keyFile) {
     Installation installation = installation();
     Release release = InstallCommand.release(capi);
-    String key = readKey(keyFile);
+    String key = SecretInput.read(keyFile, "--key-file", "key of the join file");
     try (StackRecords.Lock lock = installation.lock()) {
       InstallPlan plan =
           new ServerJoin(installation, InstallCommand.steps(), capi.terminal()::line)
@@ -88,7 +85,7 @@ final class ServerCommand {
 
   @Command(
       name = "remove",
-      description = "Removes a lost or uninstalled server from the list.",
+      description = "Removes a lost or uninstalled server. If it returns, its services stop.",
       mixinStandardHelpOptions = true)
   void remove(
       @Parameters(
@@ -101,23 +98,5 @@ final class ServerCommand {
   private Installation installation() {
     capi.server().requireRoot();
     return capi.server();
-  }
-
-  private static String readKey(Path file) {
-    if (file != null) {
-      if (Files.notExists(file)) {
-        throw new Failure(
-            "The file given in --key-file does not exist.", "Name a file that holds the key.");
-      }
-      return SettingsFile.read(file).text();
-    }
-    char[] typed =
-        System.console() == null ? null : System.console().readPassword("Key of the join file: ");
-    if (typed == null) {
-      throw new Failure(
-          "The key of the join file is missing.",
-          "Add --key-file, or run the command in a terminal.");
-    }
-    return new String(typed);
   }
 }

@@ -3,6 +3,7 @@ package io.clusterapi.local.command;
 import com.github.freva.asciitable.AsciiTable;
 import com.github.freva.asciitable.Column;
 import com.github.freva.asciitable.HorizontalAlign;
+import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.embedded.ProcessRecord;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.ComponentStatus;
@@ -14,8 +15,10 @@ import io.clusterapi.local.install.Installation;
 import io.clusterapi.local.install.Release;
 import io.clusterapi.local.install.Systemd;
 import io.clusterapi.local.server.Membership;
+import io.clusterapi.local.server.RestoreRecord;
 import io.clusterapi.local.terminal.Terminal;
 import io.clusterapi.local.upgrade.UpgradeRecord;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -38,7 +41,11 @@ final class StatusCommand implements Callable<Integer> {
       return showInstallation(capi.server(), all) ? 0 : 1;
     }
     if (all.stream().allMatch(each -> each.condition() == ComponentStatus.Condition.STOPPED)) {
-      capi.terminal().line("Nothing is running. Start it: ./capi up --detach");
+      capi.terminal()
+          .line(
+              capi.lacksInstallation()
+                  ? capi.notRunning().text()
+                  : "Nothing is running. Start it: ./capi up --detach");
       return 1;
     }
     boolean anyRuns =
@@ -79,6 +86,15 @@ final class StatusCommand implements Callable<Integer> {
     UpgradeRecord.findUnfinished(installation.layout())
         .ifPresent(text -> terminal.line("warning: " + text));
     installation.findUnappliedChange().ifPresent(change -> terminal.line("warning: " + change));
+    List<String> problems = new ArrayList<>(installation.findUnwritableDirectories());
+    new RestoreRecord(installation).findUnfinished().map(Failure::text).ifPresent(problems::add);
+    problems.forEach(problem -> terminal.line("warning: " + problem));
+    Membership membership = new Membership(installation, terminal::line);
+    Optional<Failure> removal = membership.findRemoval();
+    if (removal.isPresent()) {
+      terminal.line(removal.get().text());
+      return false;
+    }
     if (new StackRecords(capi.state()).running().isEmpty()) {
       terminal.line(capi.notRunning().text());
       return false;
@@ -95,11 +111,11 @@ final class StatusCommand implements Callable<Integer> {
         terminal.line("See its log: sudo capi logs " + name);
       }
     }
-    Membership membership = new Membership(installation, terminal::line);
     if (membership.isEnabled()) {
       membership.show();
     }
-    return units.stream().allMatch(each -> each.condition() == ComponentStatus.Condition.READY);
+    return problems.isEmpty()
+        && units.stream().allMatch(each -> each.condition() == ComponentStatus.Condition.READY);
   }
 
   /** Answers whether all further replicas run and are healthy. */

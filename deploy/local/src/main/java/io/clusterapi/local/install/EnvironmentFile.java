@@ -21,8 +21,15 @@ public record EnvironmentFile(Map<String, String> variables) {
 
   /** A missing file has no variables. */
   public static EnvironmentFile read(Path file) {
+    return parse(file, SettingsFile.read(file).text());
+  }
+
+  /**
+   * @param file names the text in messages
+   */
+  public static EnvironmentFile parse(Path file, String text) {
     try {
-      return new EnvironmentFile(EnvFile.parse(SettingsFile.read(file).text()));
+      return new EnvironmentFile(EnvFile.parse(text));
     } catch (TemplateError e) {
       throw new Failure("%s, %s.".formatted(file, e.getMessage()), "Correct that line.");
     }

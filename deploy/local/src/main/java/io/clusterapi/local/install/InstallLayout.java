@@ -40,6 +40,24 @@ public record InstallLayout(Path root) {
     return applied().resolve("environment");
   }
 
+  /**
+   * The keys that a join or a restore brings. Root writes nothing into the state directory, so the
+   * service user takes them from here.
+   */
+  public Path staging() {
+    return configuration().resolve("joining");
+  }
+
+  /** Exists until {@code capi install --restore} has finished. */
+  public Path restoring() {
+    return applied().resolve("restoring");
+  }
+
+  /** The ID that the service user has on the other servers, during a join. */
+  public Path stagedUserId() {
+    return staging().resolve("user-id");
+  }
+
   public Path backupPassphrase() {
     return configuration().resolve("backup.passphrase");
   }

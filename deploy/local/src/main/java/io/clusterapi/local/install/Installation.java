@@ -111,6 +111,26 @@ public record Installation(InstallLayout layout, Host host) {
     }
   }
 
+  /** Names each directory of the settings in which the services can no longer write. */
+  public List<String> findUnwritableDirectories() {
+    if (!isRoot()) {
+      // Only root can ask in the name of another user.
+      return List.of();
+    }
+    return UnitFiles.writableDirectories(options()).entrySet().stream()
+        .filter(each -> !canServiceUserWrite(each.getValue()))
+        .map(
+            each ->
+                "The user capi cannot write to %s (%s). Check its mount and its owner."
+                    .formatted(each.getValue(), each.getKey()))
+        .toList();
+  }
+
+  boolean canServiceUserWrite(Path path) {
+    return host.run("runuser", "-u", InstallLayout.USER, "--", "test", "-w", path.toString())
+        .succeeded();
+  }
+
   /**
    * The file's settings with an installation's defaults. The caller's environment has no effect.
    */

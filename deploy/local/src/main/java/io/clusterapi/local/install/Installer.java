@@ -146,12 +146,7 @@ public record Installer(Installation installation, List<InstallStep> steps, Cons
     files.directory(layout.state().root(), InstallLayout.USER, InstallLayout.USER, "0700");
     UnitFiles.writableDirectories(plan.options()).values().stream()
         .filter(Preflight::isUnused)
-        .filter(
-            path ->
-                !installation
-                    .host()
-                    .run("runuser", "-u", InstallLayout.USER, "--", "test", "-w", path.toString())
-                    .succeeded())
+        .filter(path -> !installation.canServiceUserWrite(path))
         .forEach(path -> files.directory(path, InstallLayout.USER, InstallLayout.USER, "0700"));
     plan.release().stage(layout, installation.host());
     plan.takeover().ifPresent(Takeover::copy);

@@ -110,8 +110,12 @@ public final class Preflight {
     }
   }
 
-  /** Requires that the services can write there. A missing or empty directory is given to them. */
-  void requireWritable(String setting, Path directory) {
+  /**
+   * Requires that the services can write there. A missing or empty directory is given to them.
+   *
+   * @param shared whether other servers may use the directory. Then only one of root is given away
+   */
+  void requireWritable(String setting, Path directory, boolean shared) {
     if (!requireVisible(setting, directory)) {
       return;
     }
@@ -126,6 +130,8 @@ public final class Preflight {
           ("%s names %s, but the user capi cannot enter %s. Grant access, or choose"
                   + " another directory.")
               .formatted(setting, directory, parent));
+    } else if (shared && Files.isDirectory(directory)) {
+      requireWritableAsItIs(setting, directory);
     } else if (!isUnused(directory)
         && !permits(directory, "-w", PosixFilePermission.OTHERS_WRITE)) {
       problem(
@@ -138,6 +144,40 @@ public final class Preflight {
                       : String.join(" ", ServiceUser.creation(installation)) + " && ",
                   ShellWord.of(directory)));
     }
+  }
+
+  /** A new owner would lock the other servers out. */
+  private void requireWritableAsItIs(String setting, Path directory) {
+    String owner = installation.files().owner(directory).orElse("");
+    if ((owner.equals("0:0") && isUnused(directory))
+        || permits(directory, "-w", PosixFilePermission.OTHERS_WRITE)) {
+      return;
+    }
+    problem(
+        "%s names %s, where the user capi cannot write. %s"
+            .formatted(setting, directory, explainOwner(owner.replaceFirst(":.*", ""))));
+  }
+
+  private String explainOwner(String id) {
+    Host host = installation.host();
+    Optional<String> own = ServiceUser.id(host);
+    if (id.isEmpty() || id.equals("0") || own.equals(Optional.of(id))) {
+      return "Check its mount, and grant capi write access on every server.";
+    }
+    String mismatch =
+        "It belongs to the user ID %s%s. Keep its owner, which the other servers may need."
+            .formatted(id, own.map(other -> ", and here capi has the ID " + other).orElse(""));
+    Optional<String> holder = ServiceUser.nameOf(host, id);
+    if (holder.isPresent()) {
+      return "%s On this server, %s has that ID. Give capi the same free ID on all servers, or use S3."
+          .formatted(mismatch, holder.get());
+    }
+    return "%s Give capi that ID: %s"
+        .formatted(
+            mismatch,
+            own.isPresent()
+                ? "usermod --uid %s capi".formatted(id)
+                : String.join(" ", ServiceUser.creation(installation, Optional.of(id))));
   }
 
   static boolean isUnused(Path directory) {
@@ -163,7 +203,7 @@ public final class Preflight {
     return hidden.isEmpty();
   }
 
-  /** Before the service user exists, only the permissions of all users can apply to it. */
+  /** Before the service user exists, it may use what all users may, and what has its future ID. */
   private boolean permits(Path path, String test, PosixFilePermission ofOthers) {
     Host host = installation.host();
     if (ServiceUser.exists(host)) {
@@ -173,15 +213,22 @@ public final class Preflight {
     try {
       for (Path form : List.of(path, path.toRealPath())) {
         for (Path parent = form.getParent(); parent != null; parent = parent.getParent()) {
-          if (!Files.getPosixFilePermissions(parent).contains(PosixFilePermission.OTHERS_EXECUTE)) {
+          if (!permitsNewUser(parent, PosixFilePermission.OTHERS_EXECUTE)) {
             return false;
           }
         }
       }
-      return Files.getPosixFilePermissions(path).contains(ofOthers);
+      return permitsNewUser(path, ofOthers);
     } catch (IOException e) {
       throw SystemFiles.failure("read", path, e);
     }
+  }
+
+  private boolean permitsNewUser(Path path, PosixFilePermission ofOthers) throws IOException {
+    return Files.getPosixFilePermissions(path).contains(ofOthers)
+        || ServiceUser.plannedId(installation)
+            .filter(id -> installation.files().owner(path).orElse("").startsWith(id + ":"))
+            .isPresent();
   }
 
   /** Throws a failure with all problems, if there is one. */

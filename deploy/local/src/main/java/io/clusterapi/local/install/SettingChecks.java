@@ -1,6 +1,7 @@
 package io.clusterapi.local.install;
 
 import io.clusterapi.local.Component;
+import io.clusterapi.local.ServiceNetwork;
 import io.clusterapi.local.settings.SettingCatalog;
 import io.clusterapi.local.settings.SettingType;
 import java.nio.file.Path;
@@ -16,6 +17,8 @@ public final class SettingChecks implements InstallStep {
           "capi.local.state", "The data is in /var/lib/capi, where you can mount another disk.",
           "capi.http.port", "Each process has its own port, such as capi.local.gateway.port.",
           "capi.simulator.port", "Use capi.local.simulator.port.",
+          "capi.installation.files", "Backups include the files that the settings name.",
+          "capi.installation.server-address", "Use capi.local.server-address.",
           "capi.postgres.schema", "Each service has its own schema.",
           "capi.log.rotated-directory", "The journal rotates the logs.");
 
@@ -41,7 +44,9 @@ public final class SettingChecks implements InstallStep {
                 checkSetting(key, value.strip(), plan, preflight);
               }
             });
-    UnitFiles.writableDirectories(plan.options()).forEach(preflight::requireWritable);
+    boolean severalServers = plan.setting(ServiceNetwork.ADDRESS).isPresent();
+    UnitFiles.writableDirectories(plan.options())
+        .forEach((key, directory) -> preflight.requireWritable(key, directory, severalServers));
     if (plan.options().replicas() > 1) {
       preflight.problem(
           "capi.local.replicas is %d, but a server runs each service once. Replace it with capi.kafka.partitions=6, and add servers for high availability."

@@ -11,6 +11,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Writes and deletes the files of an installation as root, whatever the caller's umask is. */
@@ -34,6 +35,13 @@ public record SystemFiles(Host host) {
     } catch (IOException e) {
       throw failure("write", file, e);
     }
+  }
+
+  /** The numeric owner and group, such as {@code 0:0}; empty if there is no such file. */
+  Optional<String> owner(Path path) {
+    return Optional.of(host.run("stat", "--dereference", "--format=%u:%g", path.toString()))
+        .map(result -> result.output().strip())
+        .filter(ids -> ids.matches("\\d+:\\d+"));
   }
 
   /** Creates or replaces a symbolic link in one step. */
@@ -88,7 +96,7 @@ public record SystemFiles(Host host) {
     }
   }
 
-  static Failure failure(String verb, Path path, IOException cause) {
+  public static Failure failure(String verb, Path path, IOException cause) {
     return new Failure(
         "Cannot %s %s: %s.".formatted(verb, path, PlainWords.of(cause)),
         "Fix that, and repeat the command.");

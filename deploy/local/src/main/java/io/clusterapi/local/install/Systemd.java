@@ -11,6 +11,9 @@ public record Systemd(InstallLayout layout, Host host) {
   /** Starts and stops all units together. */
   public static final String TARGET = "capi.target";
 
+  /** The exit code after which a unit stays stopped. */
+  public static final int NO_RESTART = 78;
+
   public static String unit(Component component) {
     return "capi-" + component.id() + ".service";
   }

@@ -1,5 +1,7 @@
 package io.clusterapi.local.install;
 
+import io.clusterapi.local.ServiceNetwork;
+import io.clusterapi.local.settings.SettingsFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -9,7 +11,27 @@ public record Uninstaller(Installation installation) {
   /** The directories that only a purge deletes. */
   public List<Path> data() {
     InstallLayout layout = installation.layout();
-    return List.of(layout.state().root(), layout.backups(), layout.configuration());
+    return mayShareBackups()
+        ? List.of(layout.state().root(), layout.configuration())
+        : List.of(layout.state().root(), layout.backups(), layout.configuration());
+  }
+
+  /** One of several servers, or one that restores another, may have mounted their backups. */
+  private boolean mayShareBackups() {
+    InstallLayout layout = installation.layout();
+    String address =
+        SettingsFile.read(layout.appliedSettings())
+            .values()
+            .getOrDefault(ServiceNetwork.ADDRESS, "");
+    return (!address.isBlank() || Files.exists(layout.restoring()))
+        && !mountPoint(layout.backups()).equals(mountPoint(layout.state().root().getParent()));
+  }
+
+  private String mountPoint(Path path) {
+    return installation
+        .host()
+        .run("findmnt", "--noheadings", "--output=TARGET", "--target", path.toString())
+        .output();
   }
 
   /** Whether an installation, or what an earlier command kept of one, is on the server. */

@@ -97,6 +97,7 @@ record UnitFiles(InstallLayout layout, Options options, Optional<Path> javaHome)
     lines.add("SyslogIdentifier=capi-" + component.id());
     lines.add("Restart=always");
     lines.add("RestartSec=3");
+    lines.add("RestartPreventExitStatus=" + Systemd.NO_RESTART);
     lines.add("KillMode=mixed");
     lines.add("KillSignal=SIG" + ProcessDescriptions.stopSignal(component));
     lines.add("TimeoutStopSec=" + StackRecords.patience(component).toSeconds());

@@ -25,9 +25,11 @@ import java.util.Map;
  *
  * @param configuration texts by their paths below {@code /etc/capi}
  * @param keys the texts of the {@link SharedKeys}
+ * @param userId of the service user, which owns the files on a shared mount; null if it is unknown
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
-record JoinFile(String version, Map<String, String> configuration, Map<String, String> keys) {
+record JoinFile(
+    String version, Map<String, String> configuration, Map<String, String> keys, String userId) {
   private static final String NAME = "capi-join";
   private static final ObjectMapper JSON = new ObjectMapper();
 

@@ -116,6 +116,10 @@ public record MemberSetup(InstallLayout layout) implements InstallStep {
         plan.installation().exists()
             ? new ServiceNetwork(plan.installation().options()).address().orElse("")
             : "";
+    String known = plan.installation().exists() ? former : self.address();
+    if (!joins && table.isRemoved(known)) {
+      throw Membership.removal(known);
+    }
     List<Member> others =
         table.list().stream()
             .filter(each -> !List.of(self.address(), former).contains(each.address()))
@@ -172,6 +176,18 @@ public record MemberSetup(InstallLayout layout) implements InstallStep {
     }
   }
 
+  /** The checks have passed, so this is a join, or a new server at the address of a removed one. */
+  @Override
+  public void configure(InstallPlan plan) {
+    plan.setting(ADDRESS)
+        .ifPresent(
+            address -> {
+              try (ExternalDatabase database = new ExternalDatabase(plan.options())) {
+                new MemberTable(database).readmit(address);
+              }
+            });
+  }
+
   @Override
   public void prepareState(Options options) {
     new SharedKeys(SharedKeys.staging(layout)).copyMissingTo(options.state());
@@ -190,7 +206,7 @@ public record MemberSetup(InstallLayout layout) implements InstallStep {
   public void started(InstallPlan plan) {
     if (plan.setting(ADDRESS).isPresent()) {
       new Membership(plan.installation(), line -> {}).report();
-      plan.installation().files().delete(SharedKeys.staging(plan.layout()));
     }
+    plan.installation().files().delete(SharedKeys.staging(plan.layout()));
   }
 }

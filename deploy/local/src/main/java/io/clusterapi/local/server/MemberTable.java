@@ -6,7 +6,10 @@ import io.clusterapi.clusterctl.Failure;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The list of an installation's servers in its database. Only commands use it, and no service. */
+/**
+ * The lists of an installation's servers in its database. Services read only that of the removed
+ * ones.
+ */
 public record MemberTable(ExternalDatabase database) {
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -42,7 +45,25 @@ public record MemberTable(ExternalDatabase database) {
   }
 
   void remove(String address) {
-    database.query("delete from capi_installation.server where address = ?", address);
+    database.query(
+        "create table if not exists capi_installation.removed_server (address text primary key)");
+    database.query(
+        "with listed as (delete from capi_installation.server where address = ? returning address) insert into capi_installation.removed_server select address from listed on conflict do nothing",
+        address);
+  }
+
+  boolean isRemoved(String address) {
+    return database.holds("to_regclass('capi_installation.removed_server') is not null")
+        && !database
+            .query("select 1 from capi_installation.removed_server where address = ?", address)
+            .isEmpty();
+  }
+
+  /** Lets a server with this address run again. */
+  void readmit(String address) {
+    if (isRemoved(address)) {
+      database.query("delete from capi_installation.removed_server where address = ?", address);
+    }
   }
 
   /** Keeps other servers from changing their release, until this session ends. */

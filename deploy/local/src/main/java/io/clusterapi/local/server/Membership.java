@@ -22,8 +22,38 @@ public record Membership(Installation installation, Consumer<String> out) {
   /** Stores this server's release and the digests of its keys. */
   void report() {
     try (ExternalDatabase database = connect()) {
-      new MemberTable(database).put(describeSelf());
+      report(new MemberTable(database), describeSelf());
     }
+  }
+
+  private static void report(MemberTable table, Member self) {
+    if (table.isRemoved(self.address())) {
+      throw removal(self.address());
+    }
+    table.put(self);
+  }
+
+  /**
+   * Why this server must not run, if it was removed. It is also empty while the database does not
+   * answer: the services then wait for the database, and ask it themselves.
+   */
+  public Optional<Failure> findRemoval() {
+    Optional<String> address = new ServiceNetwork(installation.options()).address();
+    if (address.isEmpty()) {
+      return Optional.empty();
+    }
+    try (ExternalDatabase database = connect()) {
+      return address.filter(new MemberTable(database)::isRemoved).map(Membership::removal);
+    } catch (Failure unknown) {
+      return Optional.empty();
+    }
+  }
+
+  static Failure removal(String address) {
+    return new Failure(
+        "The server %s was removed from its installation, so its services do not run."
+            .formatted(address),
+        "Add it again with capi server join, or erase it: sudo capi uninstall --purge --force");
   }
 
   /** Prints all servers. Returns whether they are ready, and agree with this one. */
@@ -33,7 +63,7 @@ public record Membership(Installation installation, Consumer<String> out) {
     List<Member> members;
     try (ExternalDatabase database = connect()) {
       MemberTable table = new MemberTable(database);
-      table.put(self);
+      report(table, self);
       members = table.list();
     }
     MemberProbe probe = new MemberProbe(installation.layout().state());
@@ -56,7 +86,7 @@ public record Membership(Installation installation, Consumer<String> out) {
     return good;
   }
 
-  /** Removes a server that no longer runs from the list. */
+  /** Removes a server that does not answer. If it returns, its services stop. */
   public void remove(String address) {
     try (ExternalDatabase database = connect()) {
       MemberTable table = new MemberTable(database);

@@ -9,19 +9,17 @@ import io.clusterapi.local.install.InstallPlanner;
 import io.clusterapi.local.install.InstallStep;
 import io.clusterapi.local.install.Installation;
 import io.clusterapi.local.install.Release;
-import io.clusterapi.local.install.SystemFiles;
+import io.clusterapi.local.install.ServiceUser;
 import io.clusterapi.local.settings.SettingsFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Passes an installation's settings and keys to a further server. */
 public record ServerJoin(Installation installation, List<InstallStep> steps, Consumer<String> out) {
@@ -34,16 +32,8 @@ public record ServerJoin(Installation installation, List<InstallStep> steps, Con
     Path root = layout.configuration();
     EnvironmentFile environment = EnvironmentFile.read(layout.appliedEnvironment());
     Map<String, String> texts = new TreeMap<>();
-    // Also the paths within a value, such as the sslrootcert of a URL.
-    Pattern mention = Pattern.compile(Pattern.quote(root + "/") + "[^&,\"\\p{Cntrl}]+");
-    Stream.of(
-            installation.options().serviceSettings(),
-            installation.options().launcher().values(),
-            environment.variables())
-        .flatMap(values -> values.values().stream())
-        .flatMap(value -> mention.matcher(value).results())
-        .map(found -> Path.of(found.group()).normalize())
-        .filter(path -> path.startsWith(root) && Files.isRegularFile(path))
+    new ServerFiles(installation)
+        .listNamedInConfiguration()
         .forEach(
             path -> {
               try {
@@ -62,7 +52,8 @@ public record ServerJoin(Installation installation, List<InstallStep> steps, Con
     return new JoinFile(
             release.substring(0, release.lastIndexOf('-')),
             texts,
-            new SharedKeys(layout.state().root()).read())
+            new SharedKeys(layout.state().root()).read(),
+            ServiceUser.id(installation.host()).orElse(null))
         .write(file);
   }
 
@@ -71,34 +62,27 @@ public record ServerJoin(Installation installation, List<InstallStep> steps, Con
     JoinFile content = JoinFile.read(file, key);
     InstallLayout layout = installation.layout();
     new SharedKeys(layout.state().root())
-        .read()
-        .forEach(
-            (name, text) -> {
-              if (SharedKeys.mustBeEqual(name)
-                  && !text.equals(content.keys().getOrDefault(name, text))) {
-                throw new Failure(
-                    "This server's keys differ from those in the join file: %s."
-                        .formatted(layout.state().root().resolve(name)),
-                    "If its data is no longer needed, delete it: sudo capi uninstall --purge");
-              }
+        .findDifferent(content.keys())
+        .ifPresent(
+            different -> {
+              throw new Failure(
+                  "This server's keys differ from those in the join file: %s.".formatted(different),
+                  "If its data is no longer needed, delete it: sudo capi uninstall --purge");
             });
     Map<Path, String> texts = new TreeMap<>();
     content
         .configuration()
         .forEach((name, text) -> texts.put(layout.configuration().resolve(name), text));
     texts.forEach(this::requireAbsentOrEqual);
-    content
-        .keys()
-        .forEach((name, text) -> texts.put(SharedKeys.staging(layout).resolve(name), text));
-    SystemFiles files = installation.files();
-    files.delete(SharedKeys.staging(layout));
-    List<Path> created = new ArrayList<>();
+    UnpackedFiles files = new UnpackedFiles(installation);
     try {
-      texts.forEach((path, text) -> create(path, text, created));
+      files.stage(content.keys());
+      files.create(layout.stagedUserId(), Objects.requireNonNullElse(content.userId(), ""));
+      texts.forEach(files::create);
       return new InstallPlanner(installation, steps, out)
           .plan(release, Map.of(ServiceNetwork.ADDRESS, address), Optional.empty());
     } catch (RuntimeException e) {
-      created.forEach(files::delete);
+      files.undo();
       throw e;
     }
   }
@@ -114,18 +98,6 @@ public record ServerJoin(Installation installation, List<InstallStep> steps, Con
       throw new Failure(
           path + " exists, and differs from the copy in the join file.",
           "Move it away. Nothing was changed.");
-    }
-  }
-
-  /** Notes the file, or the topmost directory that it creates for it. */
-  private void create(Path file, String text, List<Path> created) {
-    if (Files.notExists(file)) {
-      Path top = file;
-      while (Files.notExists(top.getParent())) {
-        top = top.getParent();
-      }
-      created.add(top);
-      installation.files().write(file, text, "rw-------");
     }
   }
 }

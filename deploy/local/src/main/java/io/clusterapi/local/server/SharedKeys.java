@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -32,9 +33,8 @@ record SharedKeys(Path directory) {
           "secrets/monitoring-token",
           "secrets/postgres-password");
 
-  /** Root writes nothing into the state directory, so the service user takes the keys from here. */
   static Path staging(InstallLayout layout) {
-    return layout.configuration().resolve("joining");
+    return layout.staging();
   }
 
   /** The texts of the existing files, by their relative paths. */
@@ -62,6 +62,15 @@ record SharedKeys(Path directory) {
                 StateFolder.writePrivately(state.root().resolve(name), text);
               }
             });
+  }
+
+  /** The first of these keys that exists here with another text. */
+  Optional<Path> findDifferent(Map<String, String> keys) {
+    return read().entrySet().stream()
+        .filter(own -> mustBeEqual(own.getKey()))
+        .filter(own -> !own.getValue().equals(keys.getOrDefault(own.getKey(), own.getValue())))
+        .map(own -> directory.resolve(own.getKey()))
+        .findFirst();
   }
 
   /** Each server renews the CAs' certificates itself, so they may differ. */

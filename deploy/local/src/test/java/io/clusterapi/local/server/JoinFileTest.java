@@ -26,7 +26,10 @@ class JoinFileTest {
   void onlyItsKeyOpensAnIntactFile() throws IOException {
     JoinFile content =
         new JoinFile(
-            Clusterctl.version(), Map.of("environment", "A=b"), Map.of(SharedKeys.IDENTITY, "key"));
+            Clusterctl.version(),
+            Map.of("environment", "A=b"),
+            Map.of(SharedKeys.IDENTITY, "key"),
+            "997");
     Path file = directory.resolve("a");
     String key = content.write(file);
     String other = content.write(directory.resolve("b"));
@@ -41,10 +44,10 @@ class JoinFileTest {
   @Test
   void anotherVersionOrAPathOutsideIsRejected() {
     Path old = directory.resolve("old");
-    String oldKey = new JoinFile("0.0.1", Map.of(), Map.of()).write(old);
+    String oldKey = new JoinFile("0.0.1", Map.of(), Map.of(), null).write(old);
     Path outside = directory.resolve("outside");
     String key =
-        new JoinFile(Clusterctl.version(), Map.of("a/../../b", ""), Map.of()).write(outside);
+        new JoinFile(Clusterctl.version(), Map.of("a/../../b", ""), Map.of(), null).write(outside);
 
     assertThatThrownBy(() -> JoinFile.read(old, oldKey)).hasMessageContaining("version 0.0.1");
     assertThatThrownBy(() -> JoinFile.read(outside, key))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterapi.clusterctl.command.Clusterctl;
+import io.clusterapi.clusterctl.move.BackupSummary;
 import io.clusterapi.embedded.EmbeddedKafka;
 import io.clusterapi.embedded.EmbeddedPostgres;
 import io.clusterapi.embedded.KafkaSettings;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -71,6 +73,13 @@ class ServerJoinTest {
             .hasMessageContaining("Another server");
       }
       assertThatThrownBy(() -> plan(two, settings)).hasMessageContaining("keys this server lacks");
+      BackupSummary backup =
+          new BackupSummary(directory, "id", Clusterctl.version(), Set.of(), Optional.empty());
+      assertThatThrownBy(
+              () ->
+                  new ServerRestore(two, List.of(), said::add)
+                      .prepare(release(two), backup, settings, false))
+          .hasMessageContaining("The database of capi.postgres.url is not empty");
       Path file = directory.resolve("capi.join");
       String key = new ServerJoin(one, List.of(), said::add).invite(file);
       assertThatThrownBy(
@@ -93,6 +102,16 @@ class ServerJoinTest {
           .hasMessageContaining("keys differ");
       new Membership(one, said::add).remove("127.0.0.2");
       assertThat(list(one)).doesNotContain("127.0.0.2");
+
+      assertThatThrownBy(() -> list(two)).hasMessageContaining("127.0.0.2 was removed");
+      assertThat(list(one)).doesNotContain("127.0.0.2");
+      assertThat(new Membership(two, said::add).findRemoval()).isPresent();
+      assertThat(new Membership(one, said::add).findRemoval()).isEmpty();
+
+      Files.delete(two.layout().state().apiTokens());
+      install(join.prepare(release(two), file, key, "127.0.0.2"));
+      assertThat(new Membership(two, said::add).findRemoval()).isEmpty();
+      assertThat(list(one)).contains("127.0.0.2");
     }
   }
 
@@ -112,6 +131,7 @@ class ServerJoinTest {
     new ReleaseFormat().configure(plan);
     plan.installation().activate(plan.release());
     MemberSetup setup = new MemberSetup(plan.layout());
+    setup.configure(plan);
     setup.prepareState(plan.options());
     new ManagementPki(plan.options().state()).ensure(plan.options(), Instant.now());
     setup.started(plan);

@@ -1,0 +1,68 @@
+package io.clusterapi.local.command;
+
+import static io.clusterapi.model.archive.ArchiveCipher.SHORTEST_PASSPHRASE;
+
+import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.clusterctl.move.Plane;
+import io.clusterapi.clusterctl.move.PlaneBackup;
+import io.clusterapi.local.install.Installation;
+import io.clusterapi.local.server.ServerFiles;
+import io.clusterapi.local.terminal.Terminal;
+import io.clusterapi.model.archive.InstallationFiles;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+
+@Command(
+    name = "backup",
+    description = "Writes a backup of this server's installation, with its settings and keys.",
+    footer = "Run it as root. Restore the file with capi install --restore.",
+    mixinStandardHelpOptions = true)
+final class BackupCommand implements Runnable {
+  private static final Duration STEP_TIMEOUT = Duration.ofMinutes(5);
+
+  @ParentCommand private Capi capi;
+
+  @Parameters(paramLabel = "FILE", description = "The file to create.")
+  private Path file;
+
+  @Option(
+      names = "--passphrase-file",
+      paramLabel = "FILE",
+      description = "File that contains the passphrase. Default: that of the scheduled backups.")
+  private Path passphraseFile;
+
+  @Override
+  public void run() {
+    Installation installation =
+        capi.installation()
+            .orElseThrow(
+                () ->
+                    new Failure(
+                        "This command needs a server installation.",
+                        "For another management plane, use clusterctl backup."));
+    installation.requireRoot();
+    String scheduled =
+        installation.options().serviceSettings().getOrDefault("capi.backup.passphrase-file", "");
+    String passphrase =
+        SecretInput.readPassphrase(
+            passphraseFile != null || scheduled.isBlank() ? passphraseFile : Path.of(scheduled));
+    if (passphrase.length() < SHORTEST_PASSPHRASE) {
+      throw new Failure(
+          "A backup needs a passphrase of at least %d characters.".formatted(SHORTEST_PASSPHRASE),
+          "Name a file with a longer one in --passphrase-file.");
+    }
+    InstallationFiles files =
+        new ServerFiles(installation).readForBackup(text -> Terminal.error("warning: " + text));
+    Plane plane = Plane.at(ManagementApi.connect(capi), STEP_TIMEOUT);
+    capi.terminal()
+        .line(
+            PlaneBackup.write(
+                plane, Optional.of(files), file.toAbsolutePath(), passphrase, Instant.now()));
+  }
+}

@@ -1,0 +1,45 @@
+package io.clusterapi.local.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.clusterctl.command.Clusterctl;
+import io.clusterapi.clusterctl.command.options.ExitCodes;
+import io.clusterapi.clusterctl.command.options.Terminal;
+import java.io.ByteArrayInputStream;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.Map;
+
+/** Runs {@code clusterctl restore} in this process. */
+final class ObjectRestore {
+  private ObjectRestore() {}
+
+  /** Returns the exit code of a restore that has finished, which says whether clusters are held. */
+  static int run(Path backup, String passphrase, Path kubeconfig, PrintStream out) {
+    Terminal terminal =
+        new Terminal(
+            new PrintWriter(out, true, UTF_8),
+            new PrintWriter(System.err, true, UTF_8),
+            new ByteArrayInputStream(passphrase.getBytes(UTF_8)),
+            false,
+            Map.of(),
+            Path.of(""),
+            Clock.systemUTC());
+    int exitCode =
+        Clusterctl.run(
+            terminal,
+            "restore",
+            backup.toString(),
+            "--passphrase-file=-",
+            "--kubeconfig=" + kubeconfig);
+    if (exitCode != 0 && exitCode != ExitCodes.NOT_AVAILABLE) {
+      throw new Failure(
+          "The services are installed, but the restore has not finished.",
+          "Fix the cause, and repeat this command.");
+    }
+    return exitCode;
+  }
+}

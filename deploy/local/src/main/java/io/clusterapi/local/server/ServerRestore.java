@@ -1,0 +1,187 @@
+package io.clusterapi.local.server;
+
+import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.clusterctl.command.Clusterctl;
+import io.clusterapi.clusterctl.move.BackupSummary;
+import io.clusterapi.local.Component;
+import io.clusterapi.local.ExternalServers;
+import io.clusterapi.local.install.InstallLayout;
+import io.clusterapi.local.install.InstallPlan;
+import io.clusterapi.local.install.InstallPlanner;
+import io.clusterapi.local.install.InstallStep;
+import io.clusterapi.local.install.Installation;
+import io.clusterapi.local.install.Preflight;
+import io.clusterapi.local.install.Release;
+import io.clusterapi.local.settings.SettingsFile;
+import io.clusterapi.model.archive.InstallationFiles;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Plans an installation from a backup's settings and keys (ADR 0099). */
+public record ServerRestore(
+    Installation installation, List<InstallStep> steps, Consumer<String> out) {
+  private static final String UNCHANGED = " Nothing was changed.";
+
+  /**
+   * Unpacks the backup, checks the result, and records that the restore has begun. If a check
+   * fails, it removes what it unpacked.
+   *
+   * @param flags the settings of the command line
+   * @param dryRun whether to remove the files in any case
+   */
+  public InstallPlan prepare(
+      Release release, BackupSummary backup, Map<String, String> flags, boolean dryRun) {
+    RestoreRecord record = new RestoreRecord(installation);
+    if (installation.exists() && record.hasFinished(backup)) {
+      return new InstallPlanner(installation, steps, out).plan(release, flags, Optional.empty());
+    }
+    RestoredConfiguration configuration =
+        new RestoredConfiguration(
+            installation.layout(),
+            backup.installation().orElse(new InstallationFiles(Map.of())),
+            out);
+    boolean resumes = record.isOpenFor(backup);
+    requireRelease(backup);
+    if (!resumes) {
+      requireNewServer(record, configuration.keys());
+    }
+    Map<String, String> overrides = complete(flags, backup, configuration.settings());
+    if (!configuration.keys().containsKey(SharedKeys.IDENTITY)) {
+      out.accept(
+          "warning: The backup has no settings and no keys of a server. Earlier kubeconfigs and"
+              + " tokens of the management API will not work.");
+    }
+    UnpackedFiles files = new UnpackedFiles(installation);
+    try {
+      if (!resumes) {
+        configuration.unpack(files);
+      }
+      if (!resumes || !dryRun) {
+        files.stage(configuration.keys());
+      }
+      List<InstallStep> checks = new ArrayList<>(steps);
+      checks.add(0, new EmptyDatabase(record));
+      InstallPlan plan =
+          new InstallPlanner(installation, checks, out).plan(release, overrides, Optional.empty());
+      if (dryRun) {
+        files.undo();
+      } else {
+        record.begin(backup, databaseUrl(plan));
+      }
+      return plan;
+    } catch (RuntimeException e) {
+      files.undo();
+      throw e;
+    }
+  }
+
+  /** Records that the objects are restored, and restarts the gateway on its external address. */
+  public void finish() {
+    RestoreRecord record = new RestoreRecord(installation);
+    if (record.isOpen()) {
+      installation.systemd().stop(Component.GATEWAY);
+      record.finish();
+      installation.systemd().start(Component.GATEWAY);
+    }
+  }
+
+  private static void requireRelease(BackupSummary backup) {
+    if (backup.isNewerThan(Clusterctl.version())) {
+      throw new Failure(
+          "%s is from version %s, and this package is %s."
+              .formatted(backup.file(), backup.version(), Clusterctl.version()),
+          "Install a package of that version, or a newer one." + UNCHANGED);
+    }
+  }
+
+  private void requireNewServer(RestoreRecord record, Map<String, String> keys) {
+    record
+        .findUnfinished()
+        .ifPresent(
+            other -> {
+              throw new Failure("This server is restoring another backup.", other.next());
+            });
+    InstallLayout layout = installation.layout();
+    if (installation.exists()
+        || Files.exists(layout.state().data(Component.POSTGRES))
+        || new SharedKeys(layout.state().root()).findDifferent(keys).isPresent()) {
+      throw new Failure(
+          "This server already has an installation, or the data or keys of one.",
+          ("Restore on a new server. To reuse this one, run sudo capi uninstall, and move the"
+                      + " contents of %s and %s elsewhere.")
+                  .formatted(layout.state().root(), layout.configuration())
+              + UNCHANGED);
+    }
+  }
+
+  /** The flags, with the clouds and the providers that the backup's clusters need. */
+  private Map<String, String> complete(
+      Map<String, String> flags, BackupSummary backup, SettingsFile saved) {
+    Map<String, String> own = SettingsFile.read(installation.layout().settings()).values();
+    Optional<String> chosen =
+        find(flags, InstallPlanner.CLOUD).or(() -> find(own, InstallPlanner.CLOUD));
+    Optional<String> former = find(saved.values(), InstallPlanner.CLOUD);
+    if (chosen.isEmpty() && former.isEmpty()) {
+      throw new Failure(
+          "%s has no settings, so it does not say whether its clusters are real or simulated."
+              .formatted(backup.file()),
+          "Add --cloud real or --cloud sim, and put your settings and credentials into %s."
+                  .formatted(installation.layout().configuration())
+              + UNCHANGED);
+    }
+    if (chosen.isPresent() && former.isPresent() && !chosen.equals(former)) {
+      throw new Failure(
+          "%s is %s, but the backup was taken with %s."
+              .formatted(InstallPlanner.CLOUD, chosen.get(), former.get()),
+          "Use --cloud %s.".formatted(former.get()) + UNCHANGED);
+    }
+    Set<String> providers = new TreeSet<>();
+    Stream.of(flags, own, saved.values())
+        .flatMap(values -> find(values, InstallPlanner.PROVIDERS).stream())
+        .forEach(list -> providers.addAll(List.of(list.split("\\s*,\\s*"))));
+    backup.services().stream()
+        .flatMap(owner -> Component.named(owner.service()).stream())
+        .forEach(service -> service.infrastructure().ifPresent(providers::add));
+    Map<String, String> overrides = new TreeMap<>(flags);
+    overrides.put(
+        InstallPlanner.PROVIDERS, providers.contains("all") ? "all" : String.join(",", providers));
+    return overrides;
+  }
+
+  private static Optional<String> find(Map<String, String> settings, String key) {
+    return Optional.ofNullable(settings.get(key))
+        .map(String::strip)
+        .filter(text -> !text.isEmpty());
+  }
+
+  private static String databaseUrl(InstallPlan plan) {
+    return plan.setting(ExternalServers.POSTGRES_URL).orElse("");
+  }
+
+  /** With the backup's keys, the services would also start on the lost server's own database. */
+  private record EmptyDatabase(RestoreRecord record) implements InstallStep {
+    @Override
+    public void check(InstallPlan plan, Preflight preflight) {
+      if (!new ExternalServers(plan.options()).hasPostgres()
+          || record.isOpenOn(databaseUrl(plan))) {
+        return;
+      }
+      try (ExternalDatabase database = new ExternalDatabase(plan.options())) {
+        if (database.holds("to_regclass('controlplane_svc.resource') is not null")) {
+          preflight.problem(
+              ("The database of %s is not empty. Name an empty database and an empty Kafka with"
+                      + " --set, or in %s. To continue on this database, use capi server join.")
+                  .formatted(ExternalServers.POSTGRES_URL, plan.layout().settings()));
+        }
+      }
+    }
+  }
+}
