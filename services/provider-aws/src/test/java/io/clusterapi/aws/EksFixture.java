@@ -45,6 +45,10 @@ class EksFixture extends AwsFixture {
   static final String ADMIN_POLICY =
       "arn:aws:eks::aws:cluster-access-policy/AmazonEKSClusterAdminPolicy";
 
+  /** The only role of a simulated account that trusts EKS Pod Identity. */
+  static final String POD_ROLE =
+      "arn:aws:iam::123456789012:role/controllers.cluster-api-provider-aws.sigs.k8s.io";
+
   /** Shared, because each has an event loop. Its threads are daemons. */
   static final WorkloadClients WORKLOADS = WorkloadClients.create(WorkloadSettings.defaults());
 
@@ -128,9 +132,10 @@ class EksFixture extends AwsFixture {
             """
         associateOIDCProvider: true, addons: [{name: vpc-cni, version: v1.19.2-eksbuild.1}],
         accessConfig: {authenticationMode: api_and_config_map},
+        podIdentityAssociations: [{serviceAccountName: app, roleARN: "%s"}],
         accessEntries: [{principalARN: "%s", accessPolicies: [{policyARN: "%s", accessScope: {type: cluster}}]}]
         """
-                .formatted(ADMIN, ADMIN_POLICY)),
+                .formatted(POD_ROLE, ADMIN, ADMIN_POLICY)),
         template());
   }
 

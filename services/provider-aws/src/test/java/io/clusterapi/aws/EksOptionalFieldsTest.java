@@ -125,6 +125,11 @@ class EksOptionalFieldsTest extends OptionalFieldsContract {
  {"identityProviderConfigName":"a","issuerUrl":"https://a.example","clientId":"a","usernameClaim":"a","usernamePrefix":"a",
   "groupsClaim":"a","groupsPrefix":"a","requiredClaims":{"a":"b"},"tags":{"a":"b"}}
  """,
+            "podIdentityAssociations",
+            """
+            [{"serviceAccountNamespace":"a","serviceAccountName":"a","roleARN":"%s","targetRoleARN":"%s"}]
+            """
+                .formatted(EksFixture.POD_ROLE, EksFixture.ADMIN),
             "accessEntries",
             """
             [{"principalARN":"%s","type":"standard","username":"a","kubernetesGroups":["a"],

@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.eks.model.Cluster;
@@ -74,6 +75,38 @@ class EksUpdatesTest extends OnEks {
     untilSaid(run, "UpdateClusterVersion 1.38 for spec.version", "Unsupported");
     assertThat(plane(run).getStatus().version).isEqualTo("v1.37.0");
     run.delete();
+  }
+
+  @Test
+  void theScalingTierFollowsTheSpecAndReturnsToStandardWhenItIsRemoved() {
+    ProviderRun run = ready("controlPlaneScalingConfig: {tier: tier-xl}");
+    Supplier<String> tier = () -> fixture.describe(run).controlPlaneScalingConfig().tierAsString();
+    assertThat(tier.get()).isEqualTo("tier-xl");
+    assertThat(cloud.simulator().faults().calls()).doesNotContainKey("eks:UpdateClusterConfig");
+
+    edit(run, "controlPlaneScalingConfig: {tier: tier-8xl}", "v1.35.3");
+    settle(run);
+    assertThat(tier.get()).isEqualTo("tier-8xl");
+
+    edit(run, "logging: {audit: true}", "v1.35.3");
+    settle(run);
+    assertThat(tier.get()).isEqualTo("standard");
+  }
+
+  @Test
+  void aScalingTierThatWasNeverDeclaredStays() {
+    ProviderRun run = ready("logging: {audit: false}");
+    fixture
+        .eks(run)
+        .updateClusterConfig(r -> r.name(NAME).controlPlaneScalingConfig(c -> c.tier("tier-xl")))
+        .join();
+
+    edit(run, "logging: {audit: true}", "v1.35.3");
+    settle(run);
+
+    assertThat(fixture.describe(run).controlPlaneScalingConfig().tierAsString())
+        .isEqualTo("tier-xl");
+    assertThat(run.clusterParts().get(EksKinds.KEY_SETTINGS).parameters()).doesNotContain("tier");
   }
 
   @Test

@@ -23,6 +23,7 @@ import io.clusterapi.simulator.aws.eks.EksHosting;
 import io.clusterapi.simulator.aws.eks.EksIdentityProviders;
 import io.clusterapi.simulator.aws.eks.EksNodeGroups;
 import io.clusterapi.simulator.aws.eks.EksNodes;
+import io.clusterapi.simulator.aws.eks.EksPodIdentities;
 import io.clusterapi.simulator.aws.eks.EksSettings;
 import io.clusterapi.simulator.aws.eks.EksUpdates;
 import io.clusterapi.simulator.aws.instance.AwsMachines;
@@ -155,6 +156,7 @@ public final class AwsCloud implements SimulatedCloud {
     new EksAddons(updates).addTo(eks);
     new EksIdentityProviders(updates).addTo(eks);
     new EksAccessEntries().addTo(eks);
+    new EksPodIdentities().addTo(eks);
     new EksNodeGroups(updates, nodes).addTo(eks);
     profiles = new EksFargateProfiles(later, settings);
     profiles.addTo(eks);

@@ -45,6 +45,10 @@ final class IamActions {
               "iam:GetRole",
               "iam:ListAttachedRolePolicies",
               "ec2:DescribeSubnets"),
+          "CreatePodIdentityAssociation",
+          List.of(PASS_ROLE, "iam:GetRole"),
+          "UpdatePodIdentityAssociation",
+          List.of(PASS_ROLE, "iam:GetRole"),
           "CreateFargateProfile",
           List.of(LINK_ROLE, PASS_ROLE));
 

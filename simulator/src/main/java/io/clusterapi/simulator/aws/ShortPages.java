@@ -50,6 +50,7 @@ final class ShortPages {
           "ListFargateProfiles",
           "ListNodegroups",
           "ListObjectsV2",
+          "ListPodIdentityAssociations",
           "ListSecrets",
           "ListUpdates");
 

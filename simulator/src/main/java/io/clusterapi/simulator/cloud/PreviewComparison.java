@@ -66,7 +66,8 @@ public final class PreviewComparison {
               id.substring(0, id.lastIndexOf('/')).replace(":listener/", ":loadbalancer/"));
       case "instance" ->
           previewed.contains(lower(entry.tags().getOrDefault("aws:autoscaling:groupName", "-")));
-      case "eks-access-entry", "eks-addon" -> previewed.contains(id.substring(0, id.indexOf('/')));
+      case "eks-access-entry", "eks-addon", "eks-pod-identity" ->
+          previewed.contains(id.substring(0, id.indexOf('/')));
       default -> false;
     };
   }

@@ -31,6 +31,12 @@ class EksRulesTest {
         "spec.endpointAccess.public | false | nobody could reach",
         "spec.accessConfig.bootstrapClusterCreatorAdminPermissions | false | would lock the provider out",
         "spec.accessEntries | [{principalARN: 'arn:aws:iam::123456789012:role/a'}] | found config_map",
+        "spec.podIdentityAssociations | [{serviceAccountName: a, roleARN: 'arn:aws:iam::123456789012:user/a'}] | [0].roleARN",
+        "spec.podIdentityAssociations | [{serviceAccountName: a, roleARN: 'arn:aws:iam::123456789012:role/a', targetRoleARN: b}] | [0].targetRoleARN",
+        "spec.podIdentityAssociations | [{serviceAccountName: A_b, roleARN: 'arn:aws:iam::123456789012:role/a'}] | [0].serviceAccountName",
+        "spec.podIdentityAssociations | [{serviceAccountName: a, serviceAccountNamespace: a.b, roleARN: 'arn:aws:iam::123456789012:role/a'}] | [0].serviceAccountNamespace",
+        "spec.podIdentityAssociations | [{serviceAccountName: a, roleARN: 'arn:aws:iam::123456789012:role/a'}, {serviceAccountName: a, serviceAccountNamespace: default, roleARN: 'arn:aws:iam::123456789012:role/b'}] | only one IAM role",
+        "spec.controlPlaneScalingConfig.tier | xl | tier-xl",
         "spec.addons | [{name: coredns, version: v1}, {name: coredns, version: v2}] | listed once"
       })
   void aWrongFieldIsRefused(String path, String value, String message) {
@@ -38,6 +44,24 @@ class EksRulesTest {
         .singleElement()
         .asString()
         .contains(message);
+  }
+
+  @Test
+  void aPodIdentityAssociationWithoutTheAgentCausesAWarning() {
+    ObjectNode plane =
+        with(
+            PLANE,
+            "spec.podIdentityAssociations",
+            "[{serviceAccountName: a, roleARN: 'arn:aws:iam::123456789012:role/a'}]");
+
+    assertThat(create(plane.deepCopy()).warnings()).anyMatch(one -> one.contains("identity-agent"));
+
+    plane
+        .withArray("/spec/addons")
+        .addObject()
+        .put("name", "eks-pod-identity-agent")
+        .put("version", "v1");
+    assertThat(create(plane).warnings()).noneMatch(one -> one.contains("identity-agent"));
   }
 
   @Test

@@ -127,7 +127,7 @@ public final class EksControlPlaneController
     return networks.capacities(new EksNetwork(plane));
   }
 
-  /** EKS deletes add-ons and access entries with the cluster. */
+  /** EKS deletes add-ons, access entries and Pod Identity associations with the cluster. */
   @Override
   protected Optional<String> whole(AWSManagedControlPlane plane, Parts parts) {
     return parts.part(EksKinds.KEY_CLUSTER).map(PartState::key);

@@ -37,6 +37,7 @@ import java.util.stream.Stream;
 final class EksReporting {
   static final String CONTROL_PLANE = "EKSControlPlaneReady";
   static final String UPDATING = "EKSControlPlaneUpdating";
+  private static final String POD_IDENTITY = "EKSPodIdentityAssociationConfigured";
   private static final int HTTPS = 443;
 
   /** A condition that shows the parts of some kinds. */
@@ -53,6 +54,7 @@ final class EksReporting {
           new Step(
               "EKSSettingsApplied", "an update of the EKS cluster", List.of(EksKinds.SETTINGS)),
           new Step("EKSAddonsConfigured", "add-ons", List.of(EksKinds.ADDON)),
+          new Step(POD_IDENTITY, "Pod Identity associations", List.of(EksKinds.POD_IDENTITY)),
           new Step(
               "IAMAuthenticatorConfigured",
               "cluster access permissions",
@@ -104,6 +106,11 @@ final class EksReporting {
   void report(Parts parts, String cluster) {
     V1Beta1Conditions conditions = reportNetwork(parts, cluster);
     STEPS.forEach(step -> setStep(conditions, step, parts));
+    var associations = plane.getSpec().podIdentityAssociations;
+    if ((associations == null || associations.isEmpty())
+        && parts.ofKind(EksKinds.POD_IDENTITY).noneMatch(PartState::exists)) {
+      conditions.remove(POD_IDENTITY);
+    }
     if (parts
         .part(EksKinds.KEY_SETTINGS)
         .filter(part -> !part.attribute(EksParams.UPDATE).isEmpty())

@@ -17,6 +17,7 @@ public final class EksKinds {
   public static final String KUBECONFIG = "aws/eks-kubeconfig";
   public static final String ADDON = "aws/eks-addon";
   public static final String ACCESS_ENTRY = "aws/eks-access-entry";
+  public static final String POD_IDENTITY = "aws/eks-pod-identity";
   public static final String NODE_ROLE = "aws/eks-node-role";
   public static final String WORKLOAD = "aws/eks-workload";
   public static final String OIDC_PROVIDER = "aws/oidc-provider";

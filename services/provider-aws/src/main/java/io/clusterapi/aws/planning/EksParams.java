@@ -82,6 +82,7 @@ public final class EksParams {
    *
    * @param logs the enabled types
    * @param key the KMS key
+   * @param tier the scaling tier of the control plane
    */
   public record Settings(
       String version,
@@ -91,7 +92,8 @@ public final class EksParams {
       List<String> logs,
       String key,
       String authenticationMode,
-      String supportType) {}
+      String supportType,
+      @JsonInclude(JsonInclude.Include.NON_NULL) String tier) {}
 
   /**
    * @param program gets the tokens; null for a token in the file
@@ -115,6 +117,18 @@ public final class EksParams {
 
   public record AccessEntry(
       AWSManagedControlPlaneSpec.AccessEntry declared, Map<String, String> tags) {}
+
+  /**
+   * An EKS Pod Identity association.
+   *
+   * @param targetRole empty for none
+   */
+  public record PodIdentity(
+      String namespace,
+      String serviceAccount,
+      String role,
+      String targetRole,
+      Map<String, String> tags) {}
 
   /**
    * Lets the role of an instance profile register Nodes.

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
  */
 public final class EksParts {
   private static final String CONFIG_MAP = "CONFIG_MAP";
+  private static final String STANDARD_TIER = "standard";
   private static final Duration TOKEN_LIFE = Duration.ofMinutes(15);
 
   private final AWSManagedControlPlaneSpec spec;
@@ -123,6 +124,7 @@ public final class EksParts {
     workers
         .keepEntries(known, orNone(spec.accessEntries))
         .forEach(entry -> specs.add(accessEntry(entry)));
+    orNone(spec.podIdentityAssociations).forEach(one -> specs.add(podIdentity(one)));
     List<String> leaving = workers.findLeaving(known);
     workers.profiles().forEach(profile -> specs.add(nodeRole(profile, leaving)));
     workload(workers).ifPresent(specs::add);
@@ -181,7 +183,22 @@ public final class EksParts {
         spec.logging == null ? null : logs(spec.logging),
         spec.encryptionConfig == null ? null : spec.encryptionConfig.provider,
         mode(),
-        spec.upgradePolicy == null ? null : spec.upgradePolicy.toUpperCase(Locale.ROOT));
+        spec.upgradePolicy == null ? null : spec.upgradePolicy.toUpperCase(Locale.ROOT),
+        tier());
+  }
+
+  /** A tier that has left the spec returns to standard. One that was never declared stays. */
+  private String tier() {
+    if (spec.controlPlaneScalingConfig != null) {
+      return Objects.requireNonNullElse(spec.controlPlaneScalingConfig.tier, STANDARD_TIER);
+    }
+    return Stream.concat(
+                applied(EksKinds.KEY_SETTINGS, EksParams.Settings.class).stream(),
+                applied(EksKinds.KEY_CLUSTER, EksParams.Cluster.class).stream()
+                    .map(EksParams.Cluster::settings))
+            .anyMatch(earlier -> earlier.tier() != null)
+        ? STANDARD_TIER
+        : null;
   }
 
   private String mode() {
@@ -273,6 +290,22 @@ public final class EksParts {
     return PartSpec.of(key, EksKinds.ACCESS_ENTRY, new EksParams.AccessEntry(entry, tagsOf(key)))
         .dependsOn(EksKinds.KEY_CLUSTER)
         .after(EksKinds.KEY_SETTINGS);
+  }
+
+  private PartSpec podIdentity(AWSManagedControlPlaneSpec.PodIdentityAssociation declared) {
+    String key =
+        "pod-identity-"
+            + ChildNames.suffix(10, declared.serviceAccountNamespace, declared.serviceAccountName);
+    EksParams.PodIdentity wanted =
+        new EksParams.PodIdentity(
+            declared.serviceAccountNamespace,
+            declared.serviceAccountName,
+            declared.roleARN,
+            Objects.toString(declared.targetRoleARN, ""),
+            tagsOf(key));
+    return PartSpec.of(key, EksKinds.POD_IDENTITY, wanted)
+        .dependsOn(EksKinds.KEY_CLUSTER)
+        .watched();
   }
 
   private PartSpec nodeRole(String profile, List<String> leaving) {

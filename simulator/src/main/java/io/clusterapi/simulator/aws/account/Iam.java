@@ -64,6 +64,15 @@ public final class Iam {
             .isPresent();
   }
 
+  /** Whether EKS Pod Identity may assume a role. Of clusterawsadm's roles, it may assume one. */
+  public static boolean trustsPods(Call call, String arn) {
+    return arn.equals(roleArn(call.account(), "controllers" + SUFFIX))
+        || IamRoles.find(call, arn.replaceFirst(".*/", ""))
+            .filter(
+                role -> role.text("AssumeRolePolicyDocument").contains("pods.eks.amazonaws.com"))
+            .isPresent();
+  }
+
   private ObjectNode describeRole(Call call) {
     return object(
         "Role",

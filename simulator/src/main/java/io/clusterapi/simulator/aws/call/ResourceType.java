@@ -84,6 +84,7 @@ public enum ResourceType {
       "",
       "ResourceNotFoundException",
       "No identity provider config found: %s"),
+  EKS_POD_IDENTITY("eks-pod-identity", "", "ResourceNotFoundException", "No association found: %s"),
   EKS_NODE_GROUP(
       "eks-node-group", "", "ResourceNotFoundException", "No node group found for name: %s."),
   EKS_FARGATE_PROFILE(

@@ -45,6 +45,7 @@ public final class EksClusters {
           ResourceType.EKS_ADDON,
           ResourceType.EKS_ACCESS_ENTRY,
           ResourceType.EKS_IDENTITY_PROVIDER,
+          ResourceType.EKS_POD_IDENTITY,
           ResourceType.EKS_NODE_GROUP,
           ResourceType.EKS_FARGATE_PROFILE);
 
@@ -276,6 +277,8 @@ public final class EksClusters {
             object(
                 "authenticationMode",
                 request.at("/accessConfig/authenticationMode").asText("CONFIG_MAP")),
+            "controlPlaneScalingConfig",
+            EksSettings.readScaling(request),
             "upgradePolicy",
             object("supportType", request.at("/upgradePolicy/supportType").asText("EXTENDED")));
     Authority authority = Authority.create("kubernetes");
@@ -407,6 +410,7 @@ public final class EksClusters {
             ResourceType.EKS_ADDON,
             ResourceType.EKS_ACCESS_ENTRY,
             ResourceType.EKS_IDENTITY_PROVIDER,
+            ResourceType.EKS_POD_IDENTITY,
             ResourceType.EKS_UPDATE)) {
       children(call, type, cluster.id()).forEach(child -> Records.delete(call, type, child));
     }

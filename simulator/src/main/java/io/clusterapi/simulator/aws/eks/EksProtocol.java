@@ -41,6 +41,11 @@ public final class EksProtocol {
       AssociateIdentityProviderConfig POST /clusters/{clusterName}/identity-provider-configs/associate
       DescribeIdentityProviderConfig POST /clusters/{clusterName}/identity-provider-configs/describe
       DisassociateIdentityProviderConfig POST /clusters/{clusterName}/identity-provider-configs/disassociate
+      CreatePodIdentityAssociation POST /clusters/{clusterName}/pod-identity-associations
+      ListPodIdentityAssociations GET /clusters/{clusterName}/pod-identity-associations
+      DescribePodIdentityAssociation GET /clusters/{clusterName}/pod-identity-associations/{associationId}
+      UpdatePodIdentityAssociation POST /clusters/{clusterName}/pod-identity-associations/{associationId}
+      DeletePodIdentityAssociation DELETE /clusters/{clusterName}/pod-identity-associations/{associationId}
       CreateNodegroup POST /clusters/{clusterName}/node-groups
       ListNodegroups GET /clusters/{clusterName}/node-groups
       DescribeNodegroup GET /clusters/{clusterName}/node-groups/{nodegroupName}

@@ -21,6 +21,9 @@ public final class EksSettings {
   private static final List<String> MODES = List.of("CONFIG_MAP", "API_AND_CONFIG_MAP", "API");
   private static final List<String> LOGS =
       List.of("api", "audit", "authenticator", "controllerManager", "scheduler");
+  private static final String SCALING = "controlPlaneScalingConfig";
+  private static final Set<String> TIERS =
+      Set.of("standard", "tier-xl", "tier-2xl", "tier-4xl", "tier-8xl");
 
   private final EksUpdates updates;
 
@@ -66,7 +69,7 @@ public final class EksSettings {
 
   private static ObjectNode configure(JsonNode cluster, JsonNode request) {
     List<String> given =
-        Stream.of("logging", "resourcesVpcConfig", "accessConfig", "upgradePolicy")
+        Stream.of("logging", "resourcesVpcConfig", "accessConfig", "upgradePolicy", SCALING)
             .filter(request::has)
             .toList();
     if (given.size() != 1) {
@@ -78,6 +81,7 @@ public final class EksSettings {
         switch (field) {
           case "logging" -> withLogs(before, request);
           case "resourcesVpcConfig" -> withEndpointAccess(before.deepCopy(), request);
+          case SCALING -> readScaling(request);
           default -> request.path(field);
         };
     if (after.equals(before)) {
@@ -93,6 +97,14 @@ public final class EksSettings {
               + after.path("authenticationMode").asText());
     }
     return object(field, after);
+  }
+
+  static ObjectNode readScaling(JsonNode request) {
+    String tier = request.path(SCALING).path("tier").asText("standard");
+    if (!TIERS.contains(tier)) {
+      throw EksProtocol.invalid("Unsupported control plane scaling tier " + tier);
+    }
+    return object("tier", tier);
   }
 
   static ObjectNode withEndpointAccess(ObjectNode network, JsonNode request) {

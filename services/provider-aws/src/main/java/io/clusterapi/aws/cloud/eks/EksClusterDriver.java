@@ -89,6 +89,9 @@ final class EksClusterDriver extends EksDriver {
     if (settings.supportType() != null) {
       request.upgradePolicy(policy -> policy.supportType(settings.supportType()));
     }
+    if (settings.tier() != null) {
+      request.controlPlaneScalingConfig(scaling -> scaling.tier(settings.tier()));
+    }
     return names
         .refuseNamesakes(attempt, wanted.name())
         .chain(

@@ -33,6 +33,7 @@ public final class EksDrivers {
         new EksKubeconfigDriver(calls, secrets, clock),
         new EksAddonDriver(calls),
         new EksAccessEntryDriver(calls),
+        new EksPodIdentityDriver(calls),
         new EksNodeRoleDriver(calls, system),
         new EksWorkloadDriver(system),
         new OidcProviderDriver(calls),

@@ -24,11 +24,13 @@ import java.util.stream.Stream;
 import software.amazon.awssdk.services.eks.EksAsyncClient;
 import software.amazon.awssdk.services.eks.model.Cluster;
 import software.amazon.awssdk.services.eks.model.ClusterStatus;
+import software.amazon.awssdk.services.eks.model.ControlPlaneScalingConfig;
 import software.amazon.awssdk.services.eks.model.DescribeUpdateResponse;
 import software.amazon.awssdk.services.eks.model.EncryptionConfig;
 import software.amazon.awssdk.services.eks.model.ErrorDetail;
 import software.amazon.awssdk.services.eks.model.LogSetup;
 import software.amazon.awssdk.services.eks.model.Logging;
+import software.amazon.awssdk.services.eks.model.ProvisionedControlPlaneTier;
 import software.amazon.awssdk.services.eks.model.Update;
 import software.amazon.awssdk.services.eks.model.UpdateClusterConfigRequest;
 import software.amazon.awssdk.services.eks.model.VpcConfigRequest;
@@ -218,6 +220,12 @@ final class EksSettingsDriver extends EksDriver {
                                   .encryptionConfig(encryption(wanted)))
                       .thenApply(answer -> answer.update())));
     }
+    if (wanted.tier() != null && !wanted.tier().equals(tier(cluster))) {
+      return configuring(
+          cluster,
+          "controlPlaneScalingConfig",
+          r -> r.controlPlaneScalingConfig(scaling -> scaling.tier(wanted.tier())));
+    }
     // EKS may have upgraded an old cluster beyond the declared version, and never goes back.
     return EksVersion.parse(cluster.version())
         .filter(running -> EksVersion.parse(wanted.version()).filter(running::isBefore).isPresent())
@@ -254,6 +262,12 @@ final class EksSettingsDriver extends EksDriver {
     return wanted.publicAccess() != Boolean.TRUE.equals(found.endpointPublicAccess())
         || wanted.privateAccess() != Boolean.TRUE.equals(found.endpointPrivateAccess())
         || (wanted.publicAccess() && !sameRanges);
+  }
+
+  private static String tier(Cluster cluster) {
+    return Optional.ofNullable(cluster.controlPlaneScalingConfig())
+        .map(ControlPlaneScalingConfig::tierAsString)
+        .orElse(ProvisionedControlPlaneTier.STANDARD.toString());
   }
 
   private static List<String> enabledLogs(Cluster cluster) {

@@ -115,6 +115,12 @@ public class AWSManagedControlPlaneSpec {
   @Size(max = 200)
   public List<AccessEntry> accessEntries;
 
+  @JsonPropertyDescription(
+      "IAM roles of ServiceAccounts, through EKS Pod Identity. Pods get their credentials from the"
+          + " add-on eks-pod-identity-agent.")
+  @Size(max = 200)
+  public List<PodIdentityAssociation> podIdentityAssociations;
+
   @JsonPropertyDescription("Settings of the DaemonSet aws-node.")
   public VpcCni vpcCni;
 
@@ -132,6 +138,36 @@ public class AWSManagedControlPlaneSpec {
   @JsonPropertyDescription("Whether the cluster enters extended support, or EKS upgrades it.")
   @OneOf({"extended", "standard"})
   public String upgradePolicy;
+
+  @JsonPropertyDescription("Capacity of the control plane. Default: EKS scales it automatically.")
+  public ControlPlaneScalingConfig controlPlaneScalingConfig;
+
+  public static class ControlPlaneScalingConfig {
+    @JsonPropertyDescription("Scaling tier. AWS charges extra for each tier except standard.")
+    @Required
+    @Default("standard")
+    @OneOf({"standard", "tier-xl", "tier-2xl", "tier-4xl", "tier-8xl"})
+    public String tier;
+  }
+
+  public static class PodIdentityAssociation {
+    @JsonPropertyDescription("Name of the ServiceAccount in the workload cluster.")
+    @Required
+    public String serviceAccountName;
+
+    @JsonPropertyDescription("Namespace of the ServiceAccount.")
+    @Required
+    @Default("default")
+    public String serviceAccountNamespace;
+
+    @JsonPropertyDescription(
+        "ARN of an IAM role in the cluster's account that trusts pods.eks.amazonaws.com.")
+    @Required
+    public String roleARN;
+
+    @JsonPropertyDescription("ARN of a role that roleARN then assumes, in any account.")
+    public String targetRoleARN;
+  }
 
   public static class Logging {
     @JsonPropertyDescription("The log of the API server.")

@@ -76,6 +76,7 @@ final class AWSManagedControlPlaneSpecRules {
         spec.path("roleAdditionalPolicies"), path + ".roleAdditionalPolicies", problems);
     checkAddons(spec, path, problems);
     checkAccess(spec, path, problems);
+    PodIdentityRules.check(spec, path, problems);
     checkIssuer(
         spec.path("oidcIdentityProviderConfig"), path + ".oidcIdentityProviderConfig", problems);
   }

@@ -26,6 +26,12 @@ final class AwsFeatures {
           Feature.field(
               2, "AWSManagedControlPlaneTemplate", "spec.template.spec.roleAdditionalPolicies"),
           Feature.field(2, "AWSManagedMachinePool", "spec.roleAdditionalPolicies"),
+          Feature.field(5, "AWSManagedControlPlane", "spec.podIdentityAssociations"),
+          Feature.field(
+              5, "AWSManagedControlPlaneTemplate", "spec.template.spec.podIdentityAssociations"),
+          Feature.field(5, "AWSManagedControlPlane", "spec.controlPlaneScalingConfig"),
+          Feature.field(
+              5, "AWSManagedControlPlaneTemplate", "spec.template.spec.controlPlaneScalingConfig"),
           Feature.field(2, "AWSManagedControlPlane", "spec.oidcIdentityProviderConfig.issuerUrl"),
           Feature.field(
               2,
