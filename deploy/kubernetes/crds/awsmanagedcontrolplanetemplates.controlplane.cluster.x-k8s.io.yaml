@@ -206,6 +206,22 @@ spec:
                               format: int32
                               type: integer
                           type: object
+                        controlPlaneScalingConfig:
+                          description: "Capacity of the control plane. Default: EKS scales it automatically."
+                          properties:
+                            tier:
+                              default: standard
+                              description: Scaling tier. AWS charges extra for each tier except standard.
+                              enum:
+                                - standard
+                                - tier-xl
+                                - tier-2xl
+                                - tier-4xl
+                                - tier-8xl
+                              type: string
+                          required:
+                            - tier
+                          type: object
                         eksClusterName:
                           description: Name of the cluster in EKS. Default NAMESPACE_NAME. Immutable.
                           maxLength: 100
@@ -731,6 +747,30 @@ spec:
                         partition:
                           description: "AWS partition, such as aws or aws-cn."
                           type: string
+                        podIdentityAssociations:
+                          description: "IAM roles of ServiceAccounts, through EKS Pod Identity. Pods get their credentials from the add-on eks-pod-identity-agent."
+                          items:
+                            properties:
+                              roleARN:
+                                description: ARN of an IAM role in the cluster's account that trusts pods.eks.amazonaws.com.
+                                type: string
+                              serviceAccountName:
+                                description: Name of the ServiceAccount in the workload cluster.
+                                type: string
+                              serviceAccountNamespace:
+                                default: default
+                                description: Namespace of the ServiceAccount.
+                                type: string
+                              targetRoleARN:
+                                description: "ARN of a role that roleARN then assumes, in any account."
+                                type: string
+                            required:
+                              - roleARN
+                              - serviceAccountName
+                              - serviceAccountNamespace
+                            type: object
+                          maxItems: 200
+                          type: array
                         region:
                           description: AWS region. Immutable.
                           type: string
