@@ -16,6 +16,7 @@ class UnservedKindsTest {
   @ParameterizedTest
   @CsvSource({
     "controlplane.cluster.x-k8s.io/v1beta2, ROSAControlPlane, ROSA",
+    "infrastructure.cluster.x-k8s.io/v1beta2, ROSAOCMRoleConfig, ROSA",
     "bootstrap.cluster.x-k8s.io/v1beta2, RKE2ConfigTemplate, RKE2",
     "vmware.infrastructure.cluster.x-k8s.io/v1beta2, VSphereCluster, the supervisor mode"
   })

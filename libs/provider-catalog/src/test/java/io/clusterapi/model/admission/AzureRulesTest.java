@@ -183,6 +183,17 @@ class AzureRulesTest {
     assertThat(labelled.at("/metadata/labels/a").asText()).isEqualTo("b");
   }
 
+  @ParameterizedTest
+  @CsvSource({"apiServerLB", "controlPlaneOutboundLB", "nodeOutboundLB"})
+  void privateLinksAreRejectedByName(String balancer) {
+    String path = "spec.networkSpec." + balancer + ".privateLinks";
+
+    assertThat(refusals(with("AzureCluster", path, "[{name: link}]")))
+        .singleElement()
+        .asString()
+        .contains(path, "not supported");
+  }
+
   @Test
   void aSubnetWithoutIpv4IsRefused() {
     String network =

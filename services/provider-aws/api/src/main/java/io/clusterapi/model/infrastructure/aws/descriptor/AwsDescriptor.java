@@ -73,7 +73,7 @@ public final class AwsDescriptor
   public List<UnservedKinds.Family> unservedKinds() {
     return List.of(
         UnservedKinds.Family.of(
-            "ROSA(Cluster|ControlPlane|MachinePool|Network|RoleConfig)",
+            "ROSA(Cluster|ControlPlane|MachinePool|Network|(OCM)?RoleConfig)",
             "ROSA",
             "use an AWSCluster with a KubeadmControlPlane"),
         UnservedKinds.Family.of(

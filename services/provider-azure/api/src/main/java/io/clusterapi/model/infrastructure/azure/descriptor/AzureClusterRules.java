@@ -41,6 +41,18 @@ final class AzureClusterRules implements Rules {
     "spec.extendedLocation"
   };
 
+  /** Upstream's template kind lacks this field too. */
+  @Override
+  public void refuseUnsupported(ObjectNode object, Problems problems) {
+    for (String balancer : List.of("apiServerLB", "controlPlaneOutboundLB", "nodeOutboundLB")) {
+      String path = "spec.networkSpec." + balancer + ".privateLinks";
+      if (Trees.at(object, path).isArray()) {
+        problems.forbidden(
+            path, "not supported; leave it out, and create the Private Link service in Azure");
+      }
+    }
+  }
+
   @Override
   public void applyDefaults(ObjectNode object, Optional<ObjectNode> existing) {
     String name = Trees.text(object, "metadata.name");
