@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -20,6 +19,10 @@ public final class CrdComparison {
 
   /** One line of the report. */
   record Gap(String type, String kind, String detail) {
+    boolean isExplained() {
+      return !type.startsWith("missing") && !type.equals("other type");
+    }
+
     @Override
     public String toString() {
       return "%-15s %s %s".formatted(type, kind, detail);
@@ -41,6 +44,7 @@ public final class CrdComparison {
     Map<String, Integer> counts = new TreeMap<>();
     gaps.forEach(gap -> counts.merge(gap.type(), 1, Integer::sum));
     counts.forEach((type, count) -> System.out.println("Total of " + type + ": " + count));
+    System.out.println("Unexplained: " + gaps.stream().filter(gap -> !gap.isExplained()).count());
   }
 
   static List<Gap> compare(Path root, Path upstream) throws IOException {
@@ -88,7 +92,7 @@ public final class CrdComparison {
   private void compareKind(JsonNode theirs, JsonNode ours) {
     String kind = theirs.at("/names/kind").asText();
     if (ours == null) {
-      gaps.add(new Gap("missing kind", kind, theirs.path("group").asText()));
+      addMissing("missing kind", kind, "", theirs.path("group").asText());
       return;
     }
     for (JsonNode version : theirs.path("versions")) {
@@ -102,22 +106,28 @@ public final class CrdComparison {
         String schema = "/schema/openAPIV3Schema";
         compareField(kind, "", version.at(schema), own.get().at(schema));
       } else if (version.path("served").asBoolean()) {
-        gaps.add(new Gap("missing version", kind, name));
+        addMissing("missing version", kind, name, name);
       }
     }
   }
 
+  /** That a field has no effect does not explain why the API lacks it. */
+  private void addMissing(String type, String kind, String path, String detail) {
+    String explained =
+        Stream.of(DocumentedLimits.REJECTED, DocumentedLimits.OMITTED)
+            .filter(limits.find(kind, path)::contains)
+            .findFirst()
+            .orElse(type);
+    gaps.add(new Gap(explained, kind, detail));
+  }
+
   /** Our older API versions have no schema, since the API converts them before it validates. */
   private void compareField(String kind, String path, JsonNode theirs, JsonNode ours) {
-    Set<String> documented = limits.find(kind, path);
-    documented.forEach(type -> gaps.add(new Gap(type, kind, path)));
     if (ours.isMissingNode()) {
-      if (!documented.contains("rejected")) {
-        String type = path.startsWith("status") ? "missing status" : "missing field";
-        gaps.add(new Gap(type, kind, path));
-      }
+      addMissing(path.startsWith("status") ? "missing status" : "missing field", kind, path, path);
       return;
     }
+    limits.find(kind, path).forEach(type -> gaps.add(new Gap(type, kind, path)));
     if (ours.path("x-kubernetes-preserve-unknown-fields").asBoolean() && !ours.has("properties")) {
       return;
     }
@@ -128,7 +138,10 @@ public final class CrdComparison {
     for (Map.Entry<String, JsonNode> field : theirs.path("properties").properties()) {
       String name = field.getKey();
       if (!path.isEmpty() || !List.of("apiVersion", "kind", "metadata").contains(name)) {
-        JsonNode own = ours.path("properties").path(name);
+        JsonNode own =
+            ours.has("properties")
+                ? ours.path("properties").path(name)
+                : ours.path("additionalProperties");
         compareField(kind, path.isEmpty() ? name : path + "." + name, field.getValue(), own);
       }
     }

@@ -37,6 +37,9 @@ class CrdComparisonTest {
         - `right` of a Disk or Tape: `mode` and `other`.
         ### No effect
         | `Disk spec.parts[].name` | unused |
+        ## Omitted
+        | `{Card, Reel}`, `Tape v0` | obsolete |
+        | `{Disk, Tape} status.{phase, reason}` | see the conditions |
         """);
     write(
         "deploy/kubernetes/crds/all.yaml",
@@ -84,6 +87,28 @@ class CrdComparisonTest {
             "rejected Disk spec.right.key",
             "rejected Disk spec.right.mode",
             "ignored Disk spec.parts[].name");
+  }
+
+  @Test
+  void whatThePageExplainsIsNotMissing() throws IOException {
+    write(
+        "upstream/crds.yaml",
+        CRD.formatted("Reel", "v1", "")
+            + CRD.formatted("ReelTemplate", "v1", "")
+            + CRD.formatted("Tape", "v0", "")
+            + CRD.formatted(
+                "Disk",
+                "v1",
+                "status: {properties: {reason: {}}}, spec: {properties: {tags: {properties: {a: {}}}}}"));
+
+    assertThat(CrdComparison.compare(root, root.resolve("upstream")))
+        .allMatch(CrdComparison.Gap::isExplained)
+        .map(gap -> gap.toString().replaceAll(" +", " "))
+        .containsExactlyInAnyOrder(
+            "omitted Reel example.com",
+            "omitted ReelTemplate example.com",
+            "omitted Tape v0",
+            "omitted Disk status.reason");
   }
 
   @Test

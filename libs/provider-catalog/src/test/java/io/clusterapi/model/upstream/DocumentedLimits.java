@@ -10,14 +10,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The fields that {@code fields.md} lists as rejected or as having no effect. The providers' tests
- * check its tables against the code.
+ * The kinds, versions and fields that {@code fields.md} lists as rejected, as having no effect, or
+ * as omitted. The providers' tests check the first two kinds of tables against the code.
  */
 final class DocumentedLimits {
+  static final String REJECTED = "rejected";
+  static final String OMITTED = "omitted";
+
   private static final Map<String, String> SECTIONS =
-      Map.of("### Rejected", "rejected", "### No effect", "ignored");
-  private static final Pattern ROW = Pattern.compile("\\| `(\\w+ spec[^`]*)`.*");
-  private static final Pattern ITEM = Pattern.compile("- (?:`(\\w+)` of )?([^:]+): (.*)");
+      Map.of("### Rejected", REJECTED, "### No effect", "ignored", "## Omitted", OMITTED);
+  private static final Pattern ROW = Pattern.compile("\\| (`[^|]*`) \\|.*");
+  private static final Pattern ITEM = Pattern.compile("- (?:`([^`]+)` of )?([^:]+): (.*)");
   private static final Pattern KIND = Pattern.compile("\\b[A-Z]\\w+");
   private static final Pattern CODE = Pattern.compile("`([^`]+)`");
   private static final Pattern CHOICE = Pattern.compile("(.*?)\\{([^}]*)}(.*)");
@@ -37,15 +40,23 @@ final class DocumentedLimits {
     }
   }
 
-  /** Holds {@code rejected} if some or all values are, and {@code ignored} for no effect. */
+  /**
+   * Holds {@code rejected} if some or all values are, {@code ignored} for no effect, and {@code
+   * omitted}. A template has the limits of the objects that are created from it.
+   *
+   * @param path of a field, or the name of a version, or empty for the kind itself
+   */
   Set<String> find(String kind, String path) {
-    return types.getOrDefault(kind + " " + path, Set.of());
+    Set<String> own = types.getOrDefault((kind + " " + path).strip(), Set.of());
+    return own.isEmpty() && kind.endsWith("Template")
+        ? find(kind.replaceFirst("Template$", ""), path.replaceFirst("^spec\\.template\\.", ""))
+        : own;
   }
 
   private static Stream<String> readFields(String line) {
     Matcher row = ROW.matcher(line);
     if (row.matches()) {
-      return expand(row.group(1));
+      return CODE.matcher(row.group(1)).results().flatMap(code -> expand(code.group(1)));
     }
     Matcher item = ITEM.matcher(line);
     if (!item.matches()) {
@@ -55,7 +66,7 @@ final class DocumentedLimits {
     List<String> names = CODE.matcher(item.group(3)).results().map(one -> one.group(1)).toList();
     return KIND.matcher(item.group(2))
         .results()
-        .flatMap(kind -> names.stream().map(name -> kind.group() + parent + name));
+        .flatMap(kind -> names.stream().flatMap(name -> expand(kind.group() + parent + name)));
   }
 
   /** {@code spec.{a, b}} stands for two fields. */
