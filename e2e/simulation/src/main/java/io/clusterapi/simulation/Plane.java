@@ -93,6 +93,17 @@ public final class Plane implements Launcher {
     return faults;
   }
 
+  /** What a standby or a disk snapshot would have at this moment. */
+  public Database.Copy copyDatabase() {
+    return database.copy();
+  }
+
+  /** Kills PostgreSQL. When the caller starts it again, it has only the rows of the copy. */
+  public void replaceDatabase(Database.Copy copy) {
+    process(Component.POSTGRES).kill();
+    database.replaceBy(copy);
+  }
+
   /** Tells the listener the commits of all services that start from now on. It must not wait. */
   public void onCommit(Commits.Listener listener) {
     commitListeners.add(listener);

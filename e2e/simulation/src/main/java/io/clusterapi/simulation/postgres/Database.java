@@ -17,10 +17,16 @@ public final class Database implements AutoCloseable {
   private final String name;
   private final Connection own;
   private final PreparedStatement setClock;
+  private final List<String> schemas;
   private long millis;
+  private int copies;
+
+  /** The rows of all services at one moment. */
+  public record Copy(String schema) {}
 
   private Database(Scheduler scheduler, List<String> schemas, List<UUID> ids) throws Exception {
     this.scheduler = scheduler;
+    this.schemas = schemas;
     this.server = Server.get();
     this.name = server.create(schemas);
     this.own = server.connect(name);
@@ -37,6 +43,47 @@ public final class Database implements AutoCloseable {
   public static Database create(Scheduler scheduler, List<String> schemas) {
     List<UUID> ids = schemas.stream().map(schema -> UUID.randomUUID()).toList();
     return really(() -> new Database(scheduler, schemas, ids));
+  }
+
+  /** Copies all committed rows. No virtual time passes. */
+  public Copy copy() {
+    Copy copy = new Copy("copy_" + copies++);
+    forEachTable(
+        "create schema " + copy.schema(),
+        "create table %s.\"$SCHEMA.$TABLE\" as table $SCHEMA.$TABLE".formatted(copy.schema()));
+    return copy;
+  }
+
+  /** Replaces all rows, as another server with that copy would. No session may be open. */
+  public void replaceBy(Copy copy) {
+    forEachTable(
+        // The triggers have run already.
+        "set local session_replication_role = replica",
+        ("truncate $SCHEMA.$TABLE; insert into $SCHEMA.$TABLE overriding system value"
+                + " select * from %s.\"$SCHEMA.$TABLE\"")
+            .formatted(copy.schema()));
+  }
+
+  private void forEachTable(String first, String each) {
+    really(
+        () -> {
+          StringBuilder script = new StringBuilder(first);
+          try (Statement statement = own.createStatement()) {
+            try (ResultSet tables =
+                statement.executeQuery("select schemaname, tablename from pg_tables")) {
+              while (tables.next()) {
+                if (schemas.contains(tables.getString(1))) {
+                  script
+                      .append("; ")
+                      .append(
+                          each.replace("$SCHEMA", tables.getString(1))
+                              .replace("$TABLE", tables.getString(2)));
+                }
+              }
+            }
+            return statement.execute("begin; " + script + "; commit");
+          }
+        });
   }
 
   /** Runs a call of the real server. No virtual time passes. */
