@@ -91,6 +91,7 @@
     <aws-models.version>1.12.797</aws-models.version>
     <woodstox.version>7.3.0</woodstox.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <oauth2-oidc-sdk.version>11.39</oauth2-oidc-sdk.version>
     <tink.version>1.24.0</tink.version>
     <corretto-crypto.version>2.5.0</corretto-crypto.version>
     <!-- Its native part, by the machine that builds; the profiles at the end choose. -->
@@ -194,6 +195,7 @@
       <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>${lz4.version}</version></dependency>
       <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>${snappy.version}</version></dependency>
       <dependency><groupId>org.bitbucket.b_c</groupId><artifactId>jose4j</artifactId><version>${jose4j.version}</version></dependency>
+      <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId><version>${oauth2-oidc-sdk.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcutil-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency>

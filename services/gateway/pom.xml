@@ -26,6 +26,8 @@
     <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId></dependency>
     <!-- OpenID Connect tokens: their signatures and the issuer's keys. -->
     <dependency><groupId>org.bitbucket.b_c</groupId><artifactId>jose4j</artifactId></dependency>
+    <!-- The messages of the OAuth flows. -->
+    <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-resource-http</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope>
       <exclusions><exclusion><groupId>io.clusterapi</groupId><artifactId>capi-control-loop</artifactId></exclusion></exclusions></dependency>
     <!-- Only the store's interface, for the in-memory services behind a gateway under test. -->
