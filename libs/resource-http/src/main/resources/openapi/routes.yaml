@@ -13,6 +13,7 @@ routes:
 - {id: readOrSetFeatureLevel, route: POST /apis/clusterctl.cluster.x-k8s.io/v1alpha3/featurelevels, body: FeatureLevelRequest, answer: FeatureLevels}
 - {id: getBackupStatus, route: GET /apis/clusterctl.cluster.x-k8s.io/v1alpha3/backupstatus, answer: BackupStatus}
 - {id: readOrStartKafkaRecovery, route: POST /apis/clusterctl.cluster.x-k8s.io/v1alpha3/kafkarecoveries, body: KafkaRecoveryRequest, answer: KafkaRecovery}
+- {id: listOrRevokeUserSessions, route: POST /apis/clusterctl.cluster.x-k8s.io/v1alpha3/usersessions, body: UserSessionsRequest, answer: UserSessions}
 - {id: getPlaneDiagnostics, route: GET /apis/clusterctl.cluster.x-k8s.io/v1alpha3/diagnostics, answer: Diagnostics}
 - {id: getNamespaceDiagnostics, route: "GET /apis/clusterctl.cluster.x-k8s.io/v1alpha3/namespaces/{namespace}/diagnostics", answer: Diagnostics}
 - {id: getClusterDiagnostics, route: "GET /apis/clusterctl.cluster.x-k8s.io/v1alpha3/namespaces/{namespace}/diagnostics/{name}", answer: Diagnostics}
@@ -61,8 +62,12 @@ routes:
 - {id: signIn, route: POST /auth/session, body: SignInRequest, answer: Session, codes: [201], open: true}
 - {id: getSession, route: GET /auth/session, answer: Session, open: true}
 - {id: signOut, route: DELETE /auth/session, codes: [204], open: true}
-- {id: startOidcSignIn, route: GET /auth/oidc/start, codes: [303], open: true}
+- {id: startOidcSignIn, route: GET /auth/oidc/start, query: [prompt], codes: [303], open: true}
 - {id: finishOidcSignIn, route: GET /auth/oidc/callback, query: [state, code, error], codes: [303], open: true}
+- {id: getLoginTarget, route: GET /auth/login, answer: LoginTarget, open: true}
+- {id: startLogin, route: POST /auth/login/start, body: LoginStartRequest, answer: LoginFlow, open: true}
+- {id: finishLogin, route: POST /auth/login/finish, body: LoginFinishRequest, answer: Login, codes: [201, 202], open: true}
+- {id: endLogin, route: POST /auth/login/end, body: LogoutRequest, answer: Logout, open: true}
 
 # The type and the meaning of each query parameter.
 parameters:
@@ -91,6 +96,7 @@ parameters:
   until: [string, "The end of the timeline: a time, or a duration before now."]
   at: [string, "The moment: a time, or a duration before now."]
   hash: [string, Comes from the index. A client may keep such an answer for good.]
+  prompt: [string, "With login, the issuer asks for credentials even if it knows the browser."]
   state: [string, Comes from the issuer.]
   code: [string, Comes from the issuer.]
   error: [string, Comes from the issuer.]

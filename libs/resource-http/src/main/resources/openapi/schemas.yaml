@@ -256,8 +256,8 @@ io.clusterapi:
       level: string
       object: ObjectReference
       acts: [{properties: {reason: string, message: string}}]
-      by: {properties: {user: string, manager: string, controller: string}}
-      cause: {properties: {user: string, at: time, reason: string, object: ObjectReference}}
+      by: {properties: {user: string, displayName: string, manager: string, controller: string}}
+      cause: {properties: {user: string, displayName: string, at: time, reason: string, object: ObjectReference}}
       changes: [FieldChange]
       moreChanges: integer
   ClusterMoment:
@@ -278,4 +278,25 @@ io.clusterapi:
   SignInRequest: {description: Either the secret of a link or a token., properties: {link: string, token: string}}
   Session:
     description: A session of the web UI. Later requests send its cookie, and its key in the header X-Capi-Session.
-    properties: {user: string, groups: [string], expires: time, allNamespaces: boolean, namespaces: [string], key: string}
+    properties: {user: string, displayName: string, groups: [string], expires: time, renews: boolean,
+                 allNamespaces: boolean, namespaces: [string], key: string}
+  LoginTarget:
+    description: The address for clusterctl login, and its CA if that is a private one.
+    properties: {url: string, certificateAuthority: string, fingerprint: string}
+  LoginStartRequest:
+    description: With a port, the browser returns to http://127.0.0.1:PORT/callback. Without, the device flow starts.
+    properties: {port: integer, prompt: boolean}
+  LoginFlow:
+    description: The address at which the user signs in, and the secret flow that finishes the login.
+    properties: {flow: string, url: string, state: string, userCode: string, deviceCode: string, intervalSeconds: integer, expiresInSeconds: integer}
+  LoginFinishRequest: {description: "The flow, and either port and code or deviceCode.", properties: {flow: string, port: integer, code: string, deviceCode: string}}
+  Login:
+    description: A session of the command line with its bearer token, or pending while the user has not finished the device flow.
+    properties: {token: string, user: string, displayName: string, groups: [string], expires: time, renews: boolean,
+                 allNamespaces: boolean, namespaces: [string], pending: boolean, slowDown: boolean}
+  LogoutRequest: {properties: {token: string}}
+  Logout: {properties: {ended: boolean}}
+  UserSessionsRequest: {description: "A user name, display name or email address. Without revoke, nothing changes.", properties: {user: string, revoke: boolean}}
+  UserSessions:
+    description: The sessions that a user has, or that were revoked. The types are WebUI, CommandLine and SignInLink.
+    properties: {user: string, displayName: string, email: string, sessions: [{properties: {type: string, expires: time}}]}
