@@ -42,6 +42,13 @@ record MistakeCase(
         SharedCharts.fit(
             files, Moment.values()[(index + number / flavors.size()) % Moment.values().length]);
     Random random = new Random(new SplittableRandom(seed * 1_000_003 + number).nextLong());
+    MistakeCase drawn = draw(number, files, moment, random);
+    return moment == Moment.CREATION && drawn.namesAnotherPool()
+        ? draw(number, files, Moment.READY, random)
+        : drawn;
+  }
+
+  private static MistakeCase draw(int number, FlavorFiles files, Moment moment, Random random) {
     return new MistakeCase(
         number,
         files,
@@ -51,6 +58,20 @@ record MistakeCase(
         Duration.ofSeconds(random.nextInt(4) == 0 ? 1 : 20),
         Mistake.choose(random, values -> render(files, moment, values)),
         moment != Moment.CREATION && random.nextInt(4) > 0 && Neighbor.fits(files));
+  }
+
+  /**
+   * Such a file creates a working pool under the other name. The right file would replace that pool
+   * at once, so the API rejects it.
+   */
+  private boolean namesAnotherPool() {
+    return mistake.commit().stream()
+        .filter(object -> object.path("kind").asText().equals("MachinePool"))
+        .anyMatch(
+            pool ->
+                pool.at("/spec/template/spec/infrastructureRef/name")
+                    .asText()
+                    .endsWith(Mistake.TYPO));
   }
 
   /**

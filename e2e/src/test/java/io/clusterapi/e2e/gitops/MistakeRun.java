@@ -208,7 +208,27 @@ final class MistakeRun {
         annotate(one.getKey(), Protection.ALLOW_DELETION, true);
       }
     }
+    if (files.flavor().equals(SharedCharts.FLAVOR)) {
+      allowMistypedUninstalls();
+    }
     return rejected.values();
+  }
+
+  /** A release that the mistake has installed is protected like any other. */
+  private void allowMistypedUninstalls() throws Exception {
+    for (ObjectNode release :
+        stack
+            .api()
+            .list("addons.cluster.x-k8s.io/v1alpha1", "HelmReleaseProxy", files.name())
+            .items()) {
+      if (release.at("/spec/releaseName").asText().endsWith(Mistake.TYPO)
+          && release
+              .at("/status/conditions")
+              .findValuesAsText("reason")
+              .contains("UninstallHeld")) {
+        annotate(FluxSync.pathOf(release), Protection.ALLOW_DELETION, true);
+      }
+    }
   }
 
   private void pruneAll() throws Exception {
