@@ -1,5 +1,5 @@
 // Cases for the page's pure modules. PageTest runs this text as the body of an async function in the browser.
-const names = ["certificates", "changes", "faults", "filters", "objects", "parts", "rollouts", "route", "safeguards", "schema-form", "state", "summary", "timeline", "tree", "waiting", "words"];
+const names = ["certificates", "changes", "faults", "filters", "objects", "parts", "rollouts", "route", "safeguards", "schema-form", "state", "summary", "timeline", "tree", "versions", "waiting", "words"];
 const model = Object.assign({}, ...(await Promise.all(names.map((name) => import(`/page/model/${name}.js`)))));
 
 const results = [];
@@ -250,6 +250,24 @@ const VALUES = Object.entries({
 const read = (draft) => model.readVariables(model.variableFields(CLASS, draft), draft);
 
 test("variables of every type survive the form", () => same(read(model.draftOf(CLASS, VALUES)).variables, VALUES));
+
+test("values that a class lists are choices, also in a list and in alternatives", () => {
+  const schemas = { tier: { type: "string", oneOf: [{ enum: ["a"] }, { enum: ["b"] }] }, open: { type: "string", anyOf: [{ enum: ["a"] }, { pattern: "^x" }] },
+    zones: { type: "array", items: { type: "string", enum: ["x", "y"] } } };
+  const listing = { spec: { variables: Object.entries(schemas).map(([name, openAPIV3Schema]) => ({ name, schema: { openAPIV3Schema } })) } };
+  const values = [{ name: "tier", value: "b" }, { name: "zones", value: ["y"] }];
+  const draft = model.draftOf(listing, values);
+  const [tier, open, zones] = model.variableFields(listing, draft);
+  same([tier.choices, open.control, zones.fields[0].choices], [["a", "b"], "text", ["x", "y"]]);
+  same(model.readVariables([tier, open, zones], draft).variables, values);
+});
+
+test("the recommended version is one that the class lists", () => {
+  const known = { recommended: "v1.35.7", releases: ["v1.35.7", "v1.36.3"] };
+  same(model.versionChoices(undefined, known), { recommended: "v1.35.7", versions: ["v1.36.3", "v1.35.7"], binding: false });
+  same(model.versionChoices(["v1.35.1", "v1.35.3", "v1.36.0"], known).recommended, "v1.35.3");
+  same(model.versionChoices(["v1.33.9", "v1.34.6"], known).recommended, "v1.34.6");
+});
 
 test("an empty field leaves the default to the class, and wrong text is refused at its field", () => {
   same([...read(new Map()).errors.keys()], ["region"]);

@@ -16,12 +16,18 @@
 const MAX_DEPTH = 8;
 const isPlain = (schema) => ["string", "integer", "number"].includes(schema?.type);
 
+/** The values that a schema allows, if it names all of them. */
+function listedValues(schema) {
+  const branches = schema?.oneOf ?? schema?.anyOf;
+  return schema?.enum ?? (branches?.length > 0 && branches.every((branch) => branch.enum) ? [...new Set(branches.flatMap((branch) => branch.enum))] : undefined);
+}
+
 function controlFor(schema, depth) {
-  if (schema.enum || schema.type === "boolean") return "choice";
+  if (listedValues(schema) || schema.type === "boolean") return "choice";
   if (schema.type === "string" || schema["x-kubernetes-int-or-string"]) return "text";
   if (isPlain(schema)) return "number";
   if (depth >= MAX_DEPTH || schema["x-kubernetes-preserve-unknown-fields"]) return "json";
-  if (schema.type === "array") return isPlain(schema.items) ? "lines" : "list";
+  if (schema.type === "array") return isPlain(schema.items) && !listedValues(schema.items) ? "lines" : "list";
   if (schema.properties) return "group";
   return isPlain(schema.additionalProperties) ? "pairs" : "json";
 }
@@ -29,7 +35,7 @@ function controlFor(schema, depth) {
 /** @param {Draft} draft @returns {Field} */
 function makeField(name, path, schema = {}, required, draft, depth) {
   const field = { name, path, schema, required, control: controlFor(schema, depth) };
-  if (field.control === "choice") field.choices = schema.enum ?? [true, false];
+  if (field.control === "choice") field.choices = listedValues(schema) ?? [true, false];
   if (field.control === "group") {
     field.fields = Object.entries(schema.properties).map(([key, inner]) =>
       makeField(key, `${path}.${key}`, inner, schema.required?.includes(key) ?? false, draft, depth + 1));

@@ -7,8 +7,10 @@ import { session } from "../api/session.js";
 import { html, nothing } from "../lit/lit-html.js";
 import { newCluster, placeRefusals } from "../model/changes.js";
 import { compareText } from "../model/objects.js";
+import { KUBERNETES } from "../model/providers.js";
 import { readVariables, variableFields } from "../model/schema-form.js";
 import { providerOf } from "../model/summary.js";
+import { versionChoices } from "../model/versions.js";
 import { field, readCount, variableInput, variableInputs } from "./fields.js";
 import { blank } from "./marks.js";
 import { clusterLink } from "./navigation.js";
@@ -53,7 +55,7 @@ export class CreateScreen {
     this.#asked = false;
     this.#variables = new Map();
     this.#basics.set("class", this.#classId).set("namespace", clusterClass.metadata.namespace);
-    this.#basics.set("version", clusterClass.spec.kubernetesVersions?.at(-1) ?? "");
+    this.#basics.set("version", versionChoices(clusterClass.spec.kubernetesVersions, KUBERNETES).recommended);
     workerGroups(clusterClass).forEach(({ name }, index) => this.#basics.set(name, index === 0 ? "1" : "0"));
   }
 
@@ -135,13 +137,16 @@ export class CreateScreen {
   }
 
   #clusterCard(form, clusterClass, classes) {
-    const classTitle = (found) => `${found.metadata.name} (${providerOf(found.spec.infrastructure?.templateRef?.kind)}, in ${found.metadata.namespace})`;
-    const versions = clusterClass.spec.kubernetesVersions?.toReversed().map((version) => [version, version]);
+    const classTitle = (found) => `${found.metadata.name} (${providerOf((found.spec.infrastructure?.templateRef ?? found.spec.infrastructure?.template)?.kind)}, in ${found.metadata.namespace})`;
+    const { recommended, versions, binding } = versionChoices(clusterClass.spec.kubernetesVersions, KUBERNETES);
+    const offer = binding
+      ? { options: versions.map((version) => [version, version]), hint: `Recommended: ${recommended}.` }
+      : { required: true, suggestions: versions, hint: `Recommended: ${recommended}. The class lists no versions, so choose one for which it has machine images.` };
     const home = clusterClass.metadata.namespace;
     const places = session.namespaces.filter((namespace) => namespace !== "*" && may("create", CLUSTER, namespace));
     return html`<section class="card"><h2>Cluster</h2><div class="grid">
       ${field(form, { id: "class", label: "Class", options: classes.map((found) => [idOf(found), classTitle(found)]) })}
-      ${field(form, { id: "version", label: "Kubernetes version", required: !versions, options: versions, hint: versions ? "" : "Such as v1.34.6." })}
+      ${field(form, { id: "version", label: "Kubernetes version", ...offer })}
       ${field(form, { id: "name", label: "Name", required: true })}
       ${field(form, { id: "namespace", label: "Namespace", suggestions: [...new Set([home, ...places])] })}
       ${field(form, { id: "pods", label: "Pod network", hint: "Address ranges, with commas between them." })}

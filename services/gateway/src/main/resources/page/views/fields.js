@@ -54,13 +54,25 @@ function limits({ minimum, maximum, pattern, format }) {
   return [minimum !== undefined && `At least ${minimum}.`, maximum !== undefined && `At most ${maximum}.`, pattern && `Pattern: ${pattern}`, format && `Format: ${format}.`];
 }
 
+const show = (value) => (typeof value === "string" && value !== "" ? value : JSON.stringify(value));
+
+/** An input cuts off a long placeholder, so the default is also shown below it. */
+function describe({ schema, control }) {
+  const example = schema.example === undefined ? "" : `Example: ${show(schema.example)}`;
+  const text = [schema.description?.trim(), HINTS[control], ...limits(schema), example].filter(Boolean).join(" ");
+  const fallback = schema.default ?? undefined;
+  if (!text && fallback === undefined) return "";
+  return html`<span class="description">${text}</span>${fallback === undefined ? nothing : html`<span class="description" data-default>Default: <code>${show(fallback)}</code></span>`}`;
+}
+
 function group(form, variable) {
-  const { path, name, schema, control, fields } = variable;
+  const { path, name, control, fields } = variable;
+  const description = describe(variable);
   const item = (inner, index) => html`<div class="item">${variableInput(form, inner)}
     <button type="button" aria-label="Remove ${inner.name}" @click=${() => edit(form, path, () => removeItem(form.draft, variable, index))}>Remove</button></div>`;
   const add = () => edit(form, path, () => form.draft.set(path, String(fields.length + 1)));
   return html`<fieldset data-field=${path}><legend>${name}</legend>
-    ${schema.description ? html`<small>${schema.description}</small>` : nothing}${refusals(form.errors.get(path))}
+    ${description ? html`<small>${description}</small>` : nothing}${refusals(form.errors.get(path))}
     ${control === "group" ? fields.map((inner) => variableInput(form, inner)) : html`${fields.map(item)}<button type="button" @click=${add}>Add to ${name}</button>`}
   </fieldset>`;
 }
@@ -70,15 +82,16 @@ export function variableInput(form, variable) {
   if (variable.fields) return group(form, variable);
   const { path, name, schema, control, choices } = variable;
   const fallback = schema.default ?? undefined;
-  const example = schema.example === undefined ? "" : `Example: ${typeof schema.example === "string" ? schema.example : JSON.stringify(schema.example)}`;
+  const examples = [fallback, schema.example].filter((value) => typeof value === "string" && value !== "");
   return field(form, {
     id: path,
     label: name,
     required: needsInput(variable),
-    hint: [schema.description, HINTS[control], ...limits(schema), example].filter(Boolean).join(" "),
+    hint: describe(variable),
+    suggestions: examples.length > 0 ? [...new Set(examples)] : undefined,
     placeholder: fallback === undefined ? "" : `${textOf(variable, fallback)} (default)`,
     type: control in HINTS ? "area" : "text",
-    options: choices && [["", fallback === undefined ? "Not set" : `${fallback} (default)`], ...choices.map((choice) => [JSON.stringify(choice), String(choice)])],
+    options: choices && [["", fallback === undefined ? "Not set" : `${show(fallback)} (default)`], ...choices.map((choice) => [JSON.stringify(choice), show(choice)])],
   });
 }
 

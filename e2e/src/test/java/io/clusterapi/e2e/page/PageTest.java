@@ -20,6 +20,7 @@ import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.cluster.Bundle;
 import io.clusterapi.local.cluster.Recipe;
+import io.clusterapi.model.pinned.PinnedFacts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -151,6 +152,8 @@ class PageTest {
     user.click("New cluster");
     user.choose("class", "aws (AWS, in page)");
     user.sees("[data-field=machineType]", MARKUP);
+    user.sees("[data-field=machineType] [data-default]", "Default: m5.large");
+    user.sees("[data-field=version] option:checked", "v1.35.3");
     user.choose("version", "v1.34.6");
     user.fill("name", "kiosk");
     user.click("Show the plan");
@@ -471,6 +474,8 @@ class PageTest {
       user.click("New cluster");
       user.choose("class", "aws-complete-cilium (AWS, in page-complete)");
       user.sees("[data-field=nodeProfile]", "Instance profile");
+      assertThat(user.run("return document.getElementById('new-version').value"))
+          .isEqualTo(PinnedFacts.value("kubernetes.default"));
       user.fill("version", "v1.37.3");
       user.fill("name", shop.name());
       user.fill("region", REGION);

@@ -1,14 +1,19 @@
 package io.clusterapi.gateway.page;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.ManagedService;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.ProviderDescriptor;
+import io.clusterapi.model.pinned.PinnedFacts;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** The providers' descriptors as a module of the page, with each {@code page/providers/NAME.js}. */
+/**
+ * The providers' descriptors and the known Kubernetes versions as a module of the page, with each
+ * {@code page/providers/NAME.js}.
+ */
 final class ProvidersModule {
   static final String NAME = "model/providers.js";
 
@@ -37,7 +42,15 @@ final class ProvidersModule {
     text.append("export const PART_RULES = " + names + ".flat();\n");
     text.append("export const MANAGED = new Map(" + services + ");\n");
     text.append("export const OWNERS = new Map(" + listOwners() + ");\n");
+    text.append("export const KUBERNETES = " + describeVersions() + ";\n");
     return text.toString().getBytes(StandardCharsets.UTF_8);
+  }
+
+  private static ObjectNode describeVersions() {
+    return Mapper.json()
+        .createObjectNode()
+        .put("recommended", PinnedFacts.value("kubernetes.default"))
+        .set("releases", Mapper.json().valueToTree(PinnedFacts.values("kubernetes.releases")));
   }
 
   /** Pairs of a kind and the name of its provider. */
