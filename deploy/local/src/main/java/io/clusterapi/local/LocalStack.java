@@ -103,6 +103,7 @@ public final class LocalStack implements AutoCloseable {
       stack.pki.ensure(options, Instant.now());
       stack.startAll(missing, Together::all);
       FurtherReplicas.startMissing(options.components(), stack.options);
+      stack.requireAlive(missing);
     }
   }
 
@@ -123,9 +124,22 @@ public final class LocalStack implements AutoCloseable {
     try {
       startAll(components, Together::allOrNone);
       FurtherReplicas.startMissing(components, options);
+      requireAlive(components);
     } catch (RuntimeException e) {
       close();
       throw e;
+    }
+  }
+
+  /** A component that was ready may have exited while the others started. */
+  private void requireAlive(Set<Component> components) {
+    for (Component component : components) {
+      if (!isAlive(component)) {
+        listener.failed(component);
+        throw new StartException(
+            "%s exited with code %d after its start.%nSee why: ./capi logs %1$s"
+                .formatted(component.id(), runningOrRefuse(component).onExit().join()));
+      }
     }
   }
 

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,6 +30,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -70,6 +72,32 @@ class LocalStackTest {
     try (LocalStack again = LocalStack.start(options)) {
       execute(again, "SELECT one FROM kept");
     }
+  }
+
+  @Test
+  void aComponentThatExitsWhileOthersStartFailsTheStart() {
+    Options services = options.withComponents(Set.of(Component.CLUSTER, Component.provider("aws")));
+    StackRecords records = new StackRecords(services.state());
+    CompletableFuture<Component> exited = new CompletableFuture<>();
+    StackListener killer =
+        new StackListener() {
+          @Override
+          public void ready(Component component, Duration took) {
+            if (component.infrastructure().isPresent()) {
+              records.read(component).orElseThrow().running().orElseThrow().destroyForcibly();
+            }
+            exited.join();
+          }
+
+          @Override
+          public void ended(Component component, int exitCode) {
+            exited.complete(component);
+          }
+        };
+
+    assertThatThrownBy(() -> LocalStack.start(services, killer).close())
+        .hasMessageContainingAll("provider-aws exited", "./capi logs provider-aws");
+    assertThat(records.running()).isEmpty();
   }
 
   @Test
