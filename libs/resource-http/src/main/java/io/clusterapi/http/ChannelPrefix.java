@@ -8,6 +8,7 @@ import io.smallrye.reactive.messaging.kafka.api.IncomingKafkaRecordBatchMetadata
 import jakarta.inject.Singleton;
 import java.lang.reflect.Type;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.producer.ProducerConfig;
@@ -37,12 +38,12 @@ class ChannelPrefix implements ClientCustomizer<Map<String, Object>>, MessageCon
       return PrefixedClients.producerProperties(client);
     }
     config
-        .getOptionalValues("topics", String.class)
-        .or(() -> config.getOptionalValues("topic", String.class))
+        .getOptionalValue("topics", String.class)
+        .or(() -> config.getOptionalValue("topic", String.class))
         .ifPresent(
             topics ->
                 access.follow(
-                    topics.stream().map(prefix::remove).toList(),
+                    Stream.of(topics.split(",")).map(String::strip).map(prefix::remove).toList(),
                     String.valueOf(client.get(ConsumerConfig.GROUP_ID_CONFIG))));
     return PrefixedClients.consumerProperties(client);
   }

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
+import org.apache.kafka.common.errors.GroupAuthorizationException;
+import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.InvalidReplicationFactorException;
+import org.apache.kafka.common.errors.PolicyViolationException;
 import org.junit.jupiter.api.Test;
 
 /** Only a wrong setting ends a service. It waits for a server that it cannot reach yet. */
@@ -47,6 +50,19 @@ class KafkaRefusalTest {
   void aTakeoverGoesOnWithoutTheName() {
     assertThatCode(() -> setUp(Map.of("bootstrap.servers", UNKNOWN)).takePlaces(TIMEOUT))
         .doesNotThrowAnyException();
+  }
+
+  @Test
+  void aRejectedTopicSettingAndAMissingAclAreNoOutage() {
+    for (Exception rejection :
+        List.of(
+            new InvalidConfigurationException("Unsupported: delete.retention.ms"),
+            new PolicyViolationException("Unsupported: delete.retention.ms"))) {
+      assertThat(KafkaRefusal.explain(rejection, Map.of()))
+          .hasMessageContainingAll("rejects the settings of a topic", "delete.retention.ms");
+    }
+    assertThat(KafkaRefusal.explain(GroupAuthorizationException.forGroupId("a.gateway"), Map.of()))
+        .hasMessageContainingAll("An ACL is missing", "consumer group a.gateway");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.clusterapi.loop.messaging;
 
 import io.clusterapi.failure.ServerWait;
+import io.clusterapi.schemas.KafkaPrefix;
 import io.clusterapi.schemas.RecordKey;
 import io.clusterapi.schemas.Topic;
 import io.clusterapi.schemas.TopicCreation;
@@ -52,6 +53,8 @@ public class TopicSetup {
 
   /** Whether each optional topic existed when this process last asked. */
   private final Map<String, Boolean> optionalExists = new ConcurrentHashMap<>();
+
+  private final Set<String> reportedAbsent = ConcurrentHashMap.newKeySet();
 
   private final CompletableFuture<Void> done = new CompletableFuture<>();
   private volatile CompletableFuture<Void> placesFree = CompletableFuture.completedFuture(null);
@@ -171,6 +174,12 @@ public class TopicSetup {
     try {
       boolean exists = setup.hasTopic(topic, AGAIN);
       optionalExists.put(topic, exists);
+      if (!exists && reportedAbsent.add(topic)) {
+        LOG.warnf(
+            "commands wait for the topic %s, which does not exist or has no ACL. If its provider is"
+                + " installed, create what this command lists: capi topics",
+            KafkaPrefix.of(setup.client()).add(topic));
+      }
       return exists;
     } catch (TimeoutException e) {
       throw new KafkaException(e.getMessage(), e);

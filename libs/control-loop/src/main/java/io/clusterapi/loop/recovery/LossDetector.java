@@ -49,6 +49,9 @@ class LossDetector {
 
   private boolean repairDue;
 
+  /** Whether the last check could not compare the samples of a provider's absent topic. */
+  private boolean samplesWait;
+
   LossDetector(
       ServiceDefinition definition,
       RecordSampler sampler,
@@ -85,6 +88,9 @@ class LossDetector {
     } while (stored.size() == SAMPLES_AT_ONCE);
     if (repairDue) {
       repair();
+      if (samplesWait) {
+        sampler.suspectLoss();
+      }
     }
     return intact;
   }
@@ -108,6 +114,7 @@ class LossDetector {
   private boolean compare(List<RecordSample> all) {
     Inspection kafka = reader.inspect(watched, all);
     List<RecordSample> stored = SampleComparison.selectComparable(all, kafka);
+    samplesWait = stored.size() < all.size();
     SampleComparison result = SampleComparison.of(stored, kafka);
     Set<TopicPartition> damaged = result.damaged();
     if (!damaged.isEmpty()) {

@@ -2,8 +2,10 @@ package io.clusterapi.loop.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.loop.messaging.RecordSampler;
 import io.clusterapi.loop.messaging.TopicReader.Inspection;
 import io.clusterapi.loop.persistence.recovery.RecordSample;
+import io.clusterapi.schemas.Topics;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,6 +38,18 @@ class SampleComparisonTest {
   @Test
   void aRecordWrittenAfterALossDoesNotHideIt() {
     assertThat(compare(8, sample(3, "other"), sample(7, "b")).damaged()).containsExactly(PARTITION);
+  }
+
+  @Test
+  void withheldCommandsAreDueOnlyOnceTheirTopicExists() {
+    TopicPartition commands = new TopicPartition(Topics.PROVISIONING_AZURE.name(), 0);
+    List<RecordSample> stored = List.of(new RecordSample(commands, RecordSampler.WITHHELD, 0));
+    Inspection created = new Inspection(Map.of(commands, 5L), List.of());
+
+    assertThat(SampleComparison.selectComparable(stored, new Inspection(Map.of(), List.of())))
+        .isEmpty();
+    assertThat(SampleComparison.of(SampleComparison.selectComparable(stored, created), created))
+        .isEqualTo(new SampleComparison(Set.of(commands), Set.of()));
   }
 
   private static SampleComparison compare(long end, RecordSample... found) {
