@@ -11,6 +11,8 @@
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-clusterctl</artifactId></dependency>
     <!-- Reads and publishes dead letters. -->
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-schemas</artifactId></dependency>
+    <!-- Lists the topics of the mirror. -->
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-mirror</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

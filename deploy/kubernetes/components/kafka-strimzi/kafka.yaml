@@ -52,6 +52,7 @@ spec:
   authentication: {type: tls}
   authorization:
     type: simple
+    # With capi.kafka.prefix, the names of these two topic entries need the prefix too.
     acls:
     - resource: {type: topic, name: capi., patternType: prefix}
       operations: [Create, DescribeConfigs, Read, Write]

@@ -27,12 +27,20 @@ public record KafkaPrefix(String value) {
    * @throws WrongSetting if Kafka would reject the names
    */
   public KafkaPrefix {
-    if (!VALID.matcher(value).matches()) {
-      throw new WrongSetting(
-          ("%s is \"%s\". Use at most 100 letters, digits, dots, hyphens and underscores, and begin"
-                  + " with a letter or digit, as in \"staging.\".")
-              .formatted(SETTING, value));
+    Optional<String> problem = findProblem(value);
+    if (problem.isPresent()) {
+      throw new WrongSetting(problem.get());
     }
+  }
+
+  /** Says why a text is no valid prefix, and what to do. */
+  public static Optional<String> findProblem(String value) {
+    return VALID.matcher(value).matches()
+        ? Optional.empty()
+        : Optional.of(
+            ("%s is \"%s\". Use at most 100 letters, digits, dots, hyphens and underscores, and"
+                    + " begin with a letter or digit, as in \"staging.\".")
+                .formatted(SETTING, value));
   }
 
   /**

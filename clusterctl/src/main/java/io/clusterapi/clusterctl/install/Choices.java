@@ -1,5 +1,6 @@
 package io.clusterapi.clusterctl.install;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.LeftVersions;
@@ -50,6 +51,10 @@ public record Choices(
   private static final String BROKER = "[\\w.\\[\\]:-]+:\\d{1,5}";
   private static final Pattern KAFKA =
       Pattern.compile("([^:@\\s]+)@(" + BROKER + "(?:," + BROKER + ")*)");
+
+  /** The services' own rule. They would reject another prefix only after the installation. */
+  private static final Pattern TOPIC_PREFIX = Pattern.compile("([a-zA-Z0-9][a-zA-Z0-9._-]{0,99})?");
+
   private static final Pattern POSTGRES =
       Pattern.compile("postgres(?:ql)?://([^:@/\\s]+)@([^@/\\s]+/[^@/?\\s]+)");
 
@@ -147,7 +152,33 @@ public record Choices(
     ObjectNode patch = ObjectId.own("v1", "ConfigMap", Release.SETTINGS).manifest();
     all.forEach(patch.putObject("data")::put);
     overlay.putArray("patches").addObject().put("patch", patch.toString());
+    String prefix = settings.getOrDefault("capi.kafka.prefix", "");
+    if (!TOPIC_PREFIX.matcher(prefix).matches()) {
+      throw Text.failure(
+          "capi.kafka.prefix is \"%s\".".formatted(prefix),
+          "Use at most 100 letters, digits, dots, hyphens and underscores, and begin with a letter"
+              + " or digit.");
+    }
+    if (kafka.equals("strimzi") && !prefix.isEmpty()) {
+      overlay.withArrayProperty("patches").add(prefixStrimziAcls(prefix));
+    }
     return overlay;
+  }
+
+  /** The first two ACLs of the services' user name topics. */
+  private static ObjectNode prefixStrimziAcls(String prefix) {
+    ArrayNode changes = JsonNodeFactory.instance.arrayNode();
+    List<String> topics = List.of("capi.", "capi.manifests.v1");
+    for (int index = 0; index < topics.size(); index++) {
+      changes
+          .addObject()
+          .put("op", "replace")
+          .put("path", "/spec/authorization/acls/%d/resource/name".formatted(index))
+          .put("value", prefix + topics.get(index));
+    }
+    ObjectNode patch = JsonNodeFactory.instance.objectNode().put("patch", changes.toString());
+    patch.putObject("target").put("kind", "KafkaUser").put("name", "capi");
+    return patch;
   }
 
   /** Providers come before the servers, whose components patch the Deployments before them. */

@@ -136,7 +136,8 @@ public final class Remover {
     if (data && !choices.externalServers().isEmpty()) {
       throw Text.failure(
           "--include-crd cannot delete the data in your own Kafka and PostgreSQL.",
-          "Omit the option, and drop the database and the topics capi.* yourself.");
+          "Omit the option, and drop the database and the topics %scapi.* yourself."
+              .formatted(choices.settings().getOrDefault("capi.kafka.prefix", "")));
     }
     List<String> owners =
         Stream.concat(Stream.of("cluster", "machine"), choices.providers().stream()).toList();

@@ -1,6 +1,7 @@
 package io.clusterapi.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -48,13 +49,33 @@ class ClusterctlRenderingTest {
             .monitoring(true)
             .bridge(true)
             .replicas(2)
-            .settings(Map.of("capi.kafka.partitions", "12"))
+            .settings(Map.of("capi.kafka.partitions", "12", "capi.kafka.prefix", "staging."))
             .build();
     for (String part : List.of("base", "components")) {
       Files.createSymbolicLink(folder.resolve(part), Rendering.MANIFESTS.resolve(part));
     }
     Files.writeString(folder.resolve("kustomization.yaml"), choices.overlay().toString());
     assertSame(choices, folder);
+  }
+
+  @Test
+  void strimzisUserGetsThePrefixedTopics() {
+    ChoicesBuilder strimzi =
+        ChoicesBuilder.builder(Choices.DEFAULT).kafka("strimzi").postgres("cloudnativepg");
+
+    assertThat(topicsOfAcls(strimzi.build())).isNotEmpty();
+    assertThat(topicsOfAcls(strimzi.build()).stream().map(name -> "staging." + name).toList())
+        .isEqualTo(topicsOfAcls(strimzi.settings(Map.of("capi.kafka.prefix", "staging.")).build()));
+    assertThatThrownBy(() -> strimzi.settings(Map.of("capi.kafka.prefix", "a/b")).build().overlay())
+        .hasMessageContaining("capi.kafka.prefix is \"a/b\"");
+  }
+
+  private static List<String> topicsOfAcls(Choices choices) {
+    return Release.render(Clusterctl.version(), choices).objects().stream()
+        .flatMap(object -> object.at("/spec/authorization/acls").valueStream())
+        .filter(acl -> acl.at("/resource/type").asText().equals("topic"))
+        .map(acl -> acl.at("/resource/name").asText())
+        .toList();
   }
 
   private static void assertSame(Choices choices, Path overlay) throws Exception {

@@ -3,6 +3,7 @@ package io.clusterapi.local;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.postgres.DatabaseSettings;
 import io.clusterapi.postgres.JdbcConnector;
+import io.clusterapi.schemas.KafkaPrefix;
 import io.clusterapi.schemas.WrongSetting;
 import io.clusterapi.schemas.kafka.KafkaConnection;
 import java.nio.file.Files;
@@ -109,6 +110,15 @@ public record ExternalServers(Options options) {
     }
   }
 
+  /** The prefix of the topics, which applies to the embedded broker too. */
+  public KafkaPrefix kafkaPrefix() {
+    try {
+      return KafkaPrefix.read(this::find);
+    } catch (WrongSetting e) {
+      throw new Failure(e.getMessage(), "");
+    }
+  }
+
   private Optional<String> brokers() {
     return inFile("kafka.bootstrap.servers").or(() -> inFile(BROKERS));
   }
@@ -123,7 +133,8 @@ public record ExternalServers(Options options) {
         || inFile(POSTGRES_URL).orElse("").matches("[^/]*//[^/]+:[^/]*@.*");
   }
 
-  private Optional<String> find(String key) {
+  /** A setting as the services get it, from the file or the environment. */
+  public Optional<String> find(String key) {
     return inFile(key).or(() -> inEnvironment(key));
   }
 

@@ -13,6 +13,7 @@ import io.clusterapi.embedded.test.TestAuthority;
 import io.clusterapi.local.access.TopicEndpoint;
 import io.clusterapi.local.access.TopicRole;
 import io.clusterapi.local.access.TopicUsers;
+import io.clusterapi.schemas.KafkaPrefix;
 import io.clusterapi.schemas.Topics;
 import io.clusterapi.schemas.kafka.KafkaConnection;
 import java.io.IOException;
@@ -151,6 +152,26 @@ class SecuredBrokerTest {
     }
     assertThatThrownBy(() -> users.create("gateway", Set.of(TopicRole.submitter)))
         .hasMessageContaining("exists");
+  }
+
+  @Test
+  void aUserOfAPrefixReadsOnlyItsTopicsAndInItsGroups() throws Exception {
+    String topic = "staging." + STATES;
+    superuser.createTopics(List.of(new NewTopic(topic, 1, (short) 1))).all().get();
+    send(asSuperuser(PASSWORD), topic);
+    TopicUsers staging = new TopicUsers(superuser, new KafkaPrefix("staging."));
+    TopicUsers.Credentials created = staging.create("prefixed", Set.of(TopicRole.reader));
+    await().until(() -> staging.list().contains(created.user()));
+    Properties reader = login(created);
+
+    assertThat(reader).containsEntry("group.id", "staging.user.prefixed.default");
+    try (var consumer = subscribe(reader, topic)) {
+      assertThat(consumer.poll(Patience.PATIENCE)).hasSize(1);
+    }
+    try (var consumer = subscribe(reader, STATES)) {
+      assertThatThrownBy(() -> consumer.poll(Patience.PATIENCE))
+          .isInstanceOf(TopicAuthorizationException.class);
+    }
   }
 
   @Test

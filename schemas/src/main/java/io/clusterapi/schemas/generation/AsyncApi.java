@@ -1,17 +1,22 @@
 package io.clusterapi.schemas.generation;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
+import io.clusterapi.schemas.KafkaPrefix;
 import io.clusterapi.schemas.ReleasedSchemas;
 import io.clusterapi.schemas.Topic;
+import io.clusterapi.schemas.TopicCreation;
 import io.clusterapi.schemas.Topics;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.avro.Schema;
 import org.apache.avro.specific.SpecificRecord;
 
@@ -22,6 +27,7 @@ import org.apache.avro.specific.SpecificRecord;
  */
 public final class AsyncApi {
   private static final String ANY_PROVIDER = "capi.provisioning.commands.v1";
+  private static final String PREFIX_NOTE = "x-topic-prefix";
   private static final String KAFKA_BINDING = "0.5.0";
   private static final String AVRO = "application/vnd.apache.avro+json;version=1.12.0";
   private static final long WEEK_MS = Duration.ofDays(7).toMillis();
@@ -82,6 +88,26 @@ public final class AsyncApi {
     }
   }
 
+  /** The document of a management plane whose topics have a prefix. */
+  public static String yaml(KafkaPrefix prefix) {
+    ObjectNode document = document();
+    document.withObjectProperty("info").remove(PREFIX_NOTE);
+    for (JsonNode channel : document.path("channels")) {
+      for (JsonNode holder : List.of(channel, channel.at("/bindings/kafka"))) {
+        for (String field : List.of("address", "x-dead-letters", "topic")) {
+          if (holder.has(field)) {
+            ((ObjectNode) holder).put(field, prefix.add(holder.get(field).asText()));
+          }
+        }
+      }
+    }
+    try {
+      return YAML.writeValueAsString(document);
+    } catch (JsonProcessingException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   static ObjectNode document() {
     ObjectNode document = YAML.createObjectNode();
     document.put("asyncapi", "3.0.0");
@@ -96,6 +122,11 @@ public final class AsyncApi {
             + " meta.resourceVersion (states) or repeat an id (commands, results). Records of one cluster are in one partition,"
             + " chosen by the first two parts of the key. Records that cannot be read or applied go to the topic's dead"
             + " letters with the reason in the header dead-letter-reason.");
+    info.put(
+        PREFIX_NOTE,
+        "The setting capi.kafka.prefix goes before every address, and is empty by default. To print"
+            + " this document with your prefix, run capi topics -o asyncapi. To list all topics"
+            + " with their settings and ACLs, run capi topics.");
     info.putObject("license").put("name", "Apache-2.0");
     document.put("defaultContentType", "application/avro");
     ObjectNode server = document.putObject("servers").putObject("local");
@@ -140,6 +171,10 @@ public final class AsyncApi {
     configuration.putArray("cleanup.policy").add(topic.kind().cleanupPolicy());
     configuration.put(
         topic.kind() == Topic.Kind.STATE ? "delete.retention.ms" : "retention.ms", WEEK_MS);
+    String size = "max.message.bytes";
+    Optional.ofNullable(TopicCreation.settingsByTopic().get(topic.name()))
+        .map(settings -> settings.get(size))
+        .ifPresent(bytes -> configuration.put(size, Integer.parseInt(bytes)));
     kafka.put("bindingVersion", KAFKA_BINDING);
     channel.put("x-dead-letters", topic.deadLetters());
     return channel;

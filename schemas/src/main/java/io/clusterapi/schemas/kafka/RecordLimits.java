@@ -6,6 +6,7 @@ import io.clusterapi.schemas.WrongSetting;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -16,7 +17,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.RetriableException;
 
 /** Raises the size of the records that existing topics take. Kafka's default is 1 MiB. */
-final class RecordLimits {
+public final class RecordLimits {
   private static final String LIMIT = "max.message.bytes";
 
   /** Room for a record's key and headers. */
@@ -26,8 +27,19 @@ final class RecordLimits {
 
   static void allowManifests(Admin admin, KafkaPrefix prefix, int bytes, Duration timeout)
       throws ExecutionException, InterruptedException, TimeoutException {
-    raise(admin, prefix.add(Topics.MANIFESTS.name()), bytes + ROOM, timeout);
-    raise(admin, prefix.add(Topics.MANIFESTS.deadLetters()), bytes + 2 * ROOM, timeout);
+    for (Map.Entry<String, Long> limit : forManifests(bytes).entrySet()) {
+      raise(admin, prefix.add(limit.getKey()), limit.getValue(), timeout);
+    }
+  }
+
+  /** The least {@code max.message.bytes} of the topics that carry manifests of this size. */
+  public static Map<String, Long> forManifests(int bytes) {
+    return new TreeMap<>(
+        Map.of(
+            Topics.MANIFESTS.name(),
+            bytes + ROOM,
+            Topics.MANIFESTS.deadLetters(),
+            bytes + 2 * ROOM));
   }
 
   private static void raise(Admin admin, String name, long bytes, Duration timeout)

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.clusterapi.schemas.CloudEvents;
+import io.clusterapi.schemas.KafkaPrefix;
 import io.clusterapi.schemas.ReleasedSchemas;
 import io.clusterapi.schemas.Topic;
 import io.clusterapi.schemas.Topics;
@@ -60,6 +61,17 @@ class AsyncApiTest {
                       .isTrue());
       assertThat(channel.at("/bindings/kafka/topicConfiguration/cleanup.policy").get(0).asText())
           .isEqualTo(topic.kind().cleanupPolicy());
+    }
+  }
+
+  @Test
+  void aPrefixGoesBeforeEveryTopic() throws IOException {
+    JsonNode channels = YAML.readTree(AsyncApi.yaml(new KafkaPrefix("staging."))).path("channels");
+
+    for (String field : List.of("address", "topic", "x-dead-letters")) {
+      assertThat(channels.findValuesAsText(field))
+          .hasSizeGreaterThan(Topics.ALL.size())
+          .allMatch(name -> name.startsWith("staging.capi."));
     }
   }
 

@@ -31,7 +31,13 @@ public record TopicEndpoint(String address, boolean tls, Optional<String> ca) {
                 address,
                 tls ? "SASL_SSL" : "SASL_PLAINTEXT",
                 BrokerSecurity.USER_MECHANISM);
-    return common + (format == Format.kcat ? forLibrdkafka(credentials) : forJava(credentials));
+    String topics =
+        user.prefix().isEmpty()
+            ? ""
+            : "# The names of the topics begin with \"%s\"\n".formatted(user.prefix().add("capi."));
+    return topics
+        + common
+        + (format == Format.kcat ? forLibrdkafka(credentials) : forJava(credentials));
   }
 
   private String forLibrdkafka(TopicUsers.Credentials credentials) {

@@ -1,5 +1,6 @@
 package io.clusterapi.local.access;
 
+import io.clusterapi.schemas.KafkaPrefix;
 import io.clusterapi.schemas.Topic;
 import io.clusterapi.schemas.Topics;
 import java.util.List;
@@ -22,7 +23,7 @@ public enum TopicRole {
   auditor;
 
   /** The role's ACLs for a login. */
-  List<AclBinding> acls(String login) {
+  List<AclBinding> acls(String login, KafkaPrefix prefix) {
     Stream<Topic> readable =
         switch (this) {
           case reader ->
@@ -36,19 +37,22 @@ public enum TopicRole {
         readable
             .map(Topic::name)
             .flatMap(name -> Stream.of(name, name.replaceFirst("^capi", "capi.mirror")))
-            .map(name -> allow(login, AclOperation.READ, name));
+            .map(name -> allow(login, AclOperation.READ, prefix.add(name)));
     return Stream.concat(
-            reads, Stream.of(allow(login, AclOperation.READ, Topics.SCHEMAS), definingAcl(login)))
+            reads,
+            Stream.of(
+                allow(login, AclOperation.READ, prefix.add(Topics.SCHEMAS)),
+                definingAcl(login, prefix)))
         .distinct()
         .toList();
   }
 
   /** The ACL that only this role has, in every release. */
-  AclBinding definingAcl(String login) {
+  AclBinding definingAcl(String login, KafkaPrefix prefix) {
     return switch (this) {
-      case reader -> allow(login, AclOperation.READ, Topics.CLUSTER_OBSERVED.name());
-      case submitter -> allow(login, AclOperation.WRITE, Topics.MANIFESTS.name());
-      case auditor -> allow(login, AclOperation.READ, Topics.AUDIT.name());
+      case reader -> allow(login, AclOperation.READ, prefix.add(Topics.CLUSTER_OBSERVED.name()));
+      case submitter -> allow(login, AclOperation.WRITE, prefix.add(Topics.MANIFESTS.name()));
+      case auditor -> allow(login, AclOperation.READ, prefix.add(Topics.AUDIT.name()));
     };
   }
 

@@ -3,6 +3,7 @@ package io.clusterapi.local.access;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.embedded.BrokerSecurity;
 import io.clusterapi.model.admission.Names;
+import io.clusterapi.schemas.KafkaPrefix;
 import java.security.SecureRandom;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -37,7 +38,7 @@ import org.apache.kafka.common.resource.ResourceType;
  * <p>A revoked login stays, with a password that nobody knows. When Kafka 4.1 replays the deletion
  * of a credential at its start, it can drop all other credentials too ({@code ScramDelta.apply}).
  */
-public record TopicUsers(Admin admin) {
+public record TopicUsers(Admin admin, KafkaPrefix prefix) {
   private static final Pattern LOGIN = Pattern.compile("[a-z0-9-]+\\.[0-9a-f]{8}");
   private static final ScramMechanism MECHANISM =
       ScramMechanism.fromMechanismName(BrokerSecurity.USER_MECHANISM);
@@ -50,15 +51,15 @@ public record TopicUsers(Admin admin) {
 
   private static final SecureRandom RANDOM = new SecureRandom();
 
-  /** A user without roles is left from an interrupted command. */
-  public record TopicUser(String login, List<TopicRole> roles) {
+  /** A user without roles is left from an interrupted command, or from another prefix. */
+  public record TopicUser(String login, List<TopicRole> roles, KafkaPrefix prefix) {
     public String name() {
       return login.substring(0, login.indexOf('.'));
     }
 
     /** Its consumer groups begin with this, so it cannot join those of the services. */
     public String groupPrefix() {
-      return "user." + name() + ".";
+      return prefix.add("user." + name() + ".");
     }
   }
 
@@ -68,6 +69,10 @@ public record TopicUsers(Admin admin) {
     public String toString() {
       return "Credentials[" + user + "]";
     }
+  }
+
+  public TopicUsers(Admin admin) {
+    this(admin, KafkaPrefix.NONE);
   }
 
   /** The password is stored first and revoked last, so {@link #list} finds each owner of ACLs. */
@@ -84,10 +89,11 @@ public record TopicUsers(Admin admin) {
           "The topic user %s already exists.".formatted(name),
           "For a new password or other roles, revoke it first: ./capi topic-user revoke " + name);
     }
-    TopicUser user = new TopicUser(name + "." + randomHex(4), roles.stream().sorted().toList());
+    TopicUser user =
+        new TopicUser(name + "." + randomHex(4), roles.stream().sorted().toList(), prefix);
     String password = setRandomPassword(user, ITERATIONS);
     Set<AclBinding> acls = new HashSet<>();
-    roles.forEach(role -> acls.addAll(role.acls(user.login())));
+    roles.forEach(role -> acls.addAll(role.acls(user.login(), prefix)));
     acls.add(
         TopicRole.allow(
             user.login(),
@@ -109,8 +115,9 @@ public record TopicUsers(Admin admin) {
                 new TopicUser(
                     login,
                     Stream.of(TopicRole.values())
-                        .filter(role -> acls.contains(role.definingAcl(login)))
-                        .toList()))
+                        .filter(role -> acls.contains(role.definingAcl(login, prefix)))
+                        .toList(),
+                    prefix))
         .toList();
   }
 

@@ -46,6 +46,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       PageCommand.class,
       TokenCommand.class,
       CaCommand.class,
+      TopicsCommand.class,
       TopicUserCommand.class,
       PrometheusCommand.class,
       EventsCommand.class,
@@ -169,6 +170,7 @@ public final class Capi implements Runnable {
   void warnOfSettings() {
     SettingsFile file = SettingsFile.in(project);
     file.findProblems().forEach(problem -> Terminal.error("warning: " + file + ": " + problem));
+    file.findSlips().forEach(slip -> Terminal.error("warning: " + file + ": " + slip));
   }
 
   /** The installation's settings, or those in {@code capi.properties} and the environment. */

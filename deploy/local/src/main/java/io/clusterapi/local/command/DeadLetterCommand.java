@@ -10,6 +10,7 @@ import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.local.deadletter.DeadLetter;
 import io.clusterapi.local.deadletter.DeadLetterBox;
 import io.clusterapi.local.deadletter.DeadLetterBox.Redriven;
+import io.clusterapi.schemas.KafkaPrefix;
 import io.clusterapi.schemas.Topics;
 import io.clusterapi.text.ControlCharacters;
 import java.util.List;
@@ -47,6 +48,8 @@ final class DeadLetterCommand implements Runnable {
   private String topic;
 
   @Mixin private KafkaBroker broker;
+
+  private KafkaPrefix prefix = KafkaPrefix.NONE;
 
   @Override
   public void run() {
@@ -97,7 +100,7 @@ final class DeadLetterCommand implements Runnable {
       capi.terminal()
           .line(
               "%s@%d was too large to keep, and its topic no longer has it; publish it again."
-                  .formatted(lost.from(), lost.offset()));
+                  .formatted(prefix.add(lost.from()), lost.offset()));
     }
     return redriven.lost().isEmpty() ? 0 : 1;
   }
@@ -116,25 +119,35 @@ final class DeadLetterCommand implements Runnable {
   }
 
   private Optional<String> chosen() {
-    if (topic != null && Topics.named(topic) == null) {
+    if (topic == null || Topics.named(topic) != null) {
+      return Optional.ofNullable(topic);
+    }
+    if (Topics.named(prefix.remove(topic)) == null) {
       throw new Failure(
           "There is no topic '%s'.".formatted(topic),
           "Choose from: "
-              + Topics.ALL.stream().map(each -> each.name()).collect(Collectors.joining(", ")));
+              + Topics.ALL.stream()
+                  .map(each -> prefix.add(each.name()))
+                  .collect(Collectors.joining(", ")));
     }
-    return Optional.ofNullable(topic);
+    return Optional.of(prefix.remove(topic));
   }
 
   private <T> T with(Function<DeadLetterBox, T> act) {
-    return broker.with(capi, client -> act.apply(new DeadLetterBox(client)));
+    return broker.with(
+        capi,
+        client -> {
+          prefix = KafkaPrefix.of(client);
+          return act.apply(new DeadLetterBox(client));
+        });
   }
 
-  private static String json(List<DeadLetter> letters) {
+  private String json(List<DeadLetter> letters) {
     ArrayNode all = new ObjectMapper().createArrayNode();
     for (DeadLetter letter : letters) {
       byte[] value = letter.letter().value();
       all.addObject()
-          .put("topic", letter.from().topic())
+          .put("topic", prefix.add(letter.from().topic()))
           .put("partition", letter.from().partition())
           .put("offset", letter.offset())
           .put("key", letter.key())
@@ -145,14 +158,14 @@ final class DeadLetterCommand implements Runnable {
     return all.toPrettyString();
   }
 
-  private static String table(List<DeadLetter> letters) {
+  private String table(List<DeadLetter> letters) {
     String table =
         AsciiTable.getTable(
             AsciiTable.NO_BORDERS,
             letters,
             List.of(
                 column("TIME", letter -> LedgerCommand.milliseconds(letter.at().toString())),
-                column("TOPIC", letter -> letter.from().topic()),
+                column("TOPIC", letter -> prefix.add(letter.from().topic())),
                 column("PLACE", letter -> letter.from().partition() + "@" + letter.offset()),
                 column("KEY", letter -> shown(letter.key())),
                 column("REASON", letter -> shown(letter.reason()))));

@@ -8,8 +8,11 @@ import io.clusterapi.local.ExternalServers;
 import io.clusterapi.local.LocalSettings;
 import io.clusterapi.local.Options;
 import io.clusterapi.local.StackRecords;
+import io.clusterapi.schemas.KafkaPrefix;
 import io.clusterapi.schemas.WrongSetting;
 import io.clusterapi.schemas.kafka.KafkaConnection;
+import io.clusterapi.schemas.kafka.KafkaRefusal;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -36,6 +39,10 @@ final class KafkaBroker {
     try {
       return act.apply(client);
     } catch (KafkaException e) {
+      WrongSetting wrong = KafkaRefusal.explain(e, client);
+      if (wrong != null) {
+        throw new Failure(wrong.getMessage(), "");
+      }
       throw new Failure(
           "The broker at %s does not answer: %s".formatted(address, e.getMessage()),
           "Check the components: ./capi status");
@@ -47,8 +54,10 @@ final class KafkaBroker {
     if (servers == null) {
       BrokerAccess embedded = new BrokerAccess(Options.of(capi.project(), capi.settings()));
       Map<String, String> login = embedded.requiresLogin() ? embedded.login() : Map.of();
-      return KafkaConnection.properties(
-          each -> Optional.ofNullable(each.equals(key) ? address : login.get(each)));
+      Map<String, String> set = new HashMap<>(login);
+      set.put(key, address);
+      set.put(KafkaPrefix.SETTING, new ExternalServers(embedded.options()).kafkaPrefix().value());
+      return KafkaConnection.properties(each -> Optional.ofNullable(set.get(each)));
     }
     Map<String, String> set = capi.settings().handedOn();
     try {

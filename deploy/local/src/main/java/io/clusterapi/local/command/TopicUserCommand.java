@@ -6,6 +6,7 @@ import io.clusterapi.local.access.AccessSettings;
 import io.clusterapi.local.access.TopicEndpoint;
 import io.clusterapi.local.access.TopicRole;
 import io.clusterapi.local.access.TopicUsers;
+import io.clusterapi.schemas.KafkaPrefix;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
@@ -102,7 +103,7 @@ final class TopicUserCommand {
                 capi,
                 client -> {
                   try (Admin admin = Admin.create(new HashMap<String, Object>(client))) {
-                    return action.apply(new TopicUsers(admin));
+                    return action.apply(new TopicUsers(admin, KafkaPrefix.of(client)));
                   }
                 });
     capi.terminal().line(text);

@@ -29,7 +29,7 @@ import picocli.CommandLine.ParentCommand;
         "Starts a local management plane. It runs until you press Ctrl-C, unless you add --detach.",
     mixinStandardHelpOptions = true)
 final class UpCommand implements Callable<Integer> {
-  private static final String WHEN_NONE_IS_CHOSEN = "aws";
+  static final String WHEN_NONE_IS_CHOSEN = "aws";
 
   @ParentCommand private Capi capi;
 

@@ -2,6 +2,7 @@ package io.clusterapi.local.deadletter;
 
 import io.clusterapi.schemas.KafkaPrefix;
 import io.clusterapi.schemas.Topic;
+import io.clusterapi.schemas.TopicCreation;
 import io.clusterapi.schemas.Topics;
 import io.clusterapi.schemas.kafka.ConsumerGroups;
 import io.clusterapi.schemas.kafka.PrefixedClients;
@@ -25,6 +26,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -151,8 +153,14 @@ public final class DeadLetterBox {
         (topic.isPresent() ? Stream.of(named(topic.get())) : Topics.ALL.stream())
             .map(Topic::deadLetters)
             .collect(Collectors.toSet());
+    Map<String, List<PartitionInfo>> listed = consumer.listTopics(PATIENCE);
+    Set<String> optional = TopicCreation.optionalTopics(List.of());
+    // The list omits a topic without an ACL, which would look empty. This call fails for it.
+    boxes.stream()
+        .filter(box -> !listed.containsKey(box) && !optional.contains(box))
+        .forEach(box -> consumer.partitionsFor(box, PATIENCE));
     List<TopicPartition> partitions =
-        consumer.listTopics(PATIENCE).entrySet().stream()
+        listed.entrySet().stream()
             .filter(each -> boxes.contains(each.getKey()))
             .flatMap(each -> each.getValue().stream())
             .map(each -> new TopicPartition(each.topic(), each.partition()))
@@ -280,6 +288,7 @@ public final class DeadLetterBox {
   private Consumer<byte[], byte[]> consumer() {
     Map<String, Object> properties = new HashMap<>(client);
     properties.put(ConsumerConfig.GROUP_ID_CONFIG, GROUP);
+    properties.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, "false");
     properties.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false");
     properties.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
     return PrefixedClients.consumer(

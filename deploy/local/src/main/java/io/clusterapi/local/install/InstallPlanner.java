@@ -61,6 +61,7 @@ public record InstallPlanner(
     for (Map.Entry<String, String> override : overrides.entrySet()) {
       settings = settings.with(override.getKey(), override.getValue());
     }
+    settings.findSlips().forEach(preflight::warning);
     for (String problem : settings.findProblems()) {
       boolean inherited =
           takeover.filter(each -> each.settings().findProblems().contains(problem)).isPresent();

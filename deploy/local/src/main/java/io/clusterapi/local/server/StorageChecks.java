@@ -123,7 +123,7 @@ public final class StorageChecks implements InstallStep {
   private static boolean hasClusterRecords(Path path) {
     return Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)
         ? SystemFiles.list(path).stream().anyMatch(StorageChecks::hasClusterRecords)
-        : path.getParent().getFileName().toString().startsWith(Topics.CLUSTER_DESIRED.name())
+        : path.getParent().getFileName().toString().contains(Topics.CLUSTER_DESIRED.name())
             && path.toString().endsWith(".log")
             && path.toFile().length() > 0;
   }

@@ -2,6 +2,7 @@ package io.clusterapi.local.settings;
 
 import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.schema.Pruning;
+import io.clusterapi.schemas.KafkaPrefix;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -75,6 +76,9 @@ public final class SettingCatalog {
     }
     // A service resolves a reference to another setting or to a variable.
     boolean reference = value.contains("${") && !key.startsWith("capi.local.");
+    if (key.equals(KafkaPrefix.SETTING) && !reference) {
+      return KafkaPrefix.findProblem(value);
+    }
     return known
         .filter(type -> !value.isBlank() && !reference && !type.accepts(value.strip()))
         .map(

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,12 @@ public record SettingsFile(Path path, String text) {
   /** An entry with its continuation lines, a comment, or a blank line. */
   private static final Pattern LOGICAL_LINE =
       Pattern.compile("[ \\t]*[#!][^\\n]*\\n|(?:[^\\\\\\n]++|\\\\[\\s\\S])*+\\n?");
+
+  /** An escape that nobody types by accident, or the continuation of a line. */
+  private static final Pattern MEANT_ESCAPE =
+      Pattern.compile("\\\\([\\\\ =:#!\\n]|u\\p{XDigit}{4})");
+
+  private static final Pattern TRAILING_SPACE = Pattern.compile("[ \\t]$");
 
   public SettingsFile {
     text = text.lines().map(line -> line + "\n").collect(Collectors.joining());
@@ -84,6 +91,34 @@ public record SettingsFile(Path path, String text) {
               });
     }
     return List.copyOf(problems);
+  }
+
+  /** Names each line that is valid, but probably does not say what its writer meant. */
+  public List<String> findSlips() {
+    List<String> slips = new ArrayList<>();
+    for (String line : logicalLines()) {
+      parse(line)
+          .forEach(
+              (key, value) -> {
+                String plain = MEANT_ESCAPE.matcher(line).replaceAll("_");
+                // A certificate has its line breaks as \n.
+                if (plain.contains("\\") && !value.contains("-----BEGIN")) {
+                  slips.add(
+                      "A single backslash in %s does not reach the services. Write it as two backslashes."
+                          .formatted(key));
+                }
+                if (!value.isBlank() && TRAILING_SPACE.matcher(plain).find() && !isTrimmed(key)) {
+                  slips.add(
+                      "The value of %s ends with a space or a tab, which is part of the value. Remove it."
+                          .formatted(key));
+                }
+              });
+    }
+    return slips;
+  }
+
+  private static boolean isTrimmed(String key) {
+    return SettingCatalog.typeOf(key).filter(SettingType::isQuotable).isPresent();
   }
 
   private SettingsFile replace(String key, String replacement) {

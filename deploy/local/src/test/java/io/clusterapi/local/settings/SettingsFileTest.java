@@ -74,6 +74,49 @@ class SettingsFileTest {
         .contains("capi.log.level is set twice");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "capi.local.state=/srv/hunter2 ",
+        "capi.kafka.password=hunter2\t",
+        "capi.vsphere.username=CORP\\tom",
+        "capi.vsphere.username=CORP\\nick",
+        "capi.kafka.password=hunter2\\\\\\x"
+      })
+  void aSlipIsNamedWithoutItsValueAndIsNoError(String line) {
+    assertThat(file(line).findSlips())
+        .singleElement()
+        .asString()
+        .contains(line.substring(0, line.indexOf('=')))
+        .doesNotContain("hunter2");
+    assertThat(file(line).findProblems()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "capi.vsphere.username=CORP\\\\tom",
+        "capi.vsphere.username=J\\u00f6rg",
+        "capi.kafka.password=meant\\ ",
+        "capi.local.providers=aws, \\\n  azure",
+        "capi.local.heap=256 ",
+        "capi.kafka.prefix= ",
+        "# C:\\temp ",
+        "kafka.ssl.truststore.certificates=-----BEGIN CERTIFICATE-----\\nAA"
+      })
+  void aLineThatMeansWhatItSaysIsNoSlip(String line) {
+    assertThat(file(line).findSlips()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"staging. ", "a/b", "_a", "ä"})
+  void aPrefixThatKafkaWouldRejectIsNamed(String prefix) {
+    assertThat(file("capi.kafka.prefix=" + prefix).findProblems())
+        .singleElement()
+        .asString()
+        .contains("capi.kafka.prefix is \"" + prefix + "\"");
+  }
+
   private SettingsFile file(String text) {
     return new SettingsFile(directory.resolve("capi.properties"), text);
   }
