@@ -6,6 +6,7 @@ import io.clusterapi.schemas.kafka.PemKey;
 import io.quarkus.reactive.pg.client.PgPoolCreator;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -19,6 +20,7 @@ import io.vertx.pgclient.SslMode;
 import io.vertx.pgclient.spi.PgDriver;
 import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.SqlConnection;
+import io.vertx.sqlclient.impl.pool.SqlConnectionPool;
 import io.vertx.sqlclient.spi.ConnectionFactory;
 import jakarta.annotation.PreDestroy;
 import jakarta.inject.Singleton;
@@ -28,9 +30,11 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import org.jboss.logging.Logger;
 
 /**
  * Makes the pool all statements of a service go through. Password and certificates are read for
@@ -38,6 +42,8 @@ import javax.net.ssl.TrustManagerFactory;
  */
 @Singleton
 class DatabasePool implements PgPoolCreator {
+  private static final Logger LOG = Logger.getLogger(DatabasePool.class);
+
   /** What a client sends to ask for TLS: the length of the message and the code. */
   private static final Buffer ASK_FOR_TLS = Buffer.buffer().appendInt(8).appendInt(80877103);
 
@@ -57,12 +63,35 @@ class DatabasePool implements PgPoolCreator {
   @Override
   public Pool create(Input input) {
     Vertx vertx = input.vertx();
+    ignoreLateTimeouts(vertx);
     PgConnectOptions common = new PgConnectOptions(input.pgConnectOptionsList().get(0));
     common.setConnectTimeout(CONNECT_MILLIS).setTcpKeepAlive(true);
     connections = PgDriver.INSTANCE.createConnectionFactory(vertx, () -> options(vertx, common));
     Pool pool =
         PgDriver.INSTANCE.createPool(vertx, () -> options(vertx, common), input.poolOptions());
     return pool.connectionProvider(this::connect);
+  }
+
+  /**
+   * The driver (4.5.27) does not cancel the timer of a call that got no connection. The timer then
+   * fails the failed call again, which throws. Remove this when {@code OutageTest} passes without
+   * it.
+   */
+  private static void ignoreLateTimeouts(Vertx vertx) {
+    Handler<Throwable> others =
+        Objects.requireNonNullElse(
+            vertx.exceptionHandler(), failure -> LOG.error("Unhandled exception", failure));
+    vertx.exceptionHandler(
+        failure -> {
+          StackTraceElement[] trace = failure.getStackTrace();
+          boolean late =
+              trace.length > 1
+                  && trace[0].getClassName().equals(Promise.class.getName())
+                  && trace[1].getClassName().equals(SqlConnectionPool.class.getName());
+          if (!late) {
+            others.handle(failure);
+          }
+        });
   }
 
   @PreDestroy

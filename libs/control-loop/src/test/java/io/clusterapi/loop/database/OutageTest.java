@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -35,6 +36,7 @@ class OutageTest {
   private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(2);
 
   private final Vertx vertx = Vertx.vertx();
+  private final PoolOptions poolOptions = new PoolOptions().setMaxSize(3);
   private EmbeddedServers.Addresses server;
   private Wire wire;
   private Duration callTimeout = CALL_TIMEOUT;
@@ -148,6 +150,25 @@ class OutageTest {
     await().until(() -> pool.size() == 0);
   }
 
+  @Test
+  void aCallThatFoundNoServerLeavesNoTimerThatFailsItAgain() throws Exception {
+    List<Throwable> uncaught = new CopyOnWriteArrayList<>();
+    vertx.exceptionHandler(uncaught::add);
+    poolOptions.setConnectionTimeout((int) SHORT_TIMEOUT.toSeconds());
+    Pool pool = pool("");
+    wire.close();
+
+    assertFailsByOutage(call(pool, "select 1"));
+
+    get(vertx.timer(SHORT_TIMEOUT.toSeconds() + 1, TimeUnit.SECONDS));
+    assertThat(uncaught).isEmpty();
+    vertx.runOnContext(
+        now -> {
+          throw new IllegalStateException("any other failure is still reported");
+        });
+    await().until(() -> uncaught.size() == 1);
+  }
+
   private static void assertFailsByOutage(Future<?> call) {
     assertThatThrownBy(() -> get(call))
         .isInstanceOf(ExecutionException.class)
@@ -169,7 +190,7 @@ class OutageTest {
         .create(
             new Input(
                 vertx,
-                new PoolOptions().setMaxSize(3),
+                poolOptions,
                 List.of(new PgConnectOptions().setCachePreparedStatements(true))));
   }
 
