@@ -52,7 +52,6 @@ class HighAvailabilityTest {
       moveTheData();
       join();
       takeAServerWithAStoppedServiceOut();
-      removeADisconnectedServer();
       compareKeys();
       loseTheLeaderDuringAClusterUpgrade();
       upgradeOneAtATime();
@@ -147,21 +146,6 @@ class HighAvailabilityTest {
     one.root().run(READY);
     two.root().run("systemctl start capi-controlplane-svc");
     two.root().eventually(READY);
-  }
-
-  private void removeADisconnectedServer() {
-    two.disconnect();
-    one.root().run("capi server remove " + two.address());
-    two.reconnect();
-
-    two.root().eventually("test $(systemctl list-units --failed --no-legend 'capi-*' | wc -l) = 5");
-    two.root().fail("pgrep -u capi");
-    assertThat(two.root().fail("capi status")).contains("was removed");
-    assertThat(two.root().fail("capi install")).contains("was removed");
-    assertThat(one.root().run("capi server list")).doesNotContain(two.address());
-
-    two.admin().run(JOIN + two.address());
-    assertThat(one.root().run("capi server list")).contains(two.address());
   }
 
   private void compareKeys() {

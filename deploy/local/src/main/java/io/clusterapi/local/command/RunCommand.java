@@ -97,11 +97,7 @@ final class RunCommand implements Callable<Integer> {
     Optional<Failure> removal = new Membership(installation, Terminal::error).findRemoval();
     if (removal.isPresent()) {
       Terminal.error("error: " + removal.get().text());
-      // The gateway has no database, so only this tells it. Its restart ends here too.
-      new StackRecords(options.state())
-          .read(Component.GATEWAY)
-          .flatMap(ProcessRecord::running)
-          .ifPresent(ProcessHandle::destroy);
+      stopGateway(installation);
       return Systemd.NO_RESTART;
     }
     installation.findUnappliedChange().ifPresent(change -> Terminal.error("warning: " + change));
@@ -110,6 +106,17 @@ final class RunCommand implements Callable<Integer> {
     new ProcessRecord(process.name(), script.get(), process.port()).write(process.recordFile());
     capi.terminal().data(ExecScript.render(process));
     return 0;
+  }
+
+  /**
+   * The gateway has no database, so it learns of a removal at its restart. The sandbox hides a
+   * gateway with a privileged port from {@link ProcessHandle}, but lets a signal through.
+   */
+  private static void stopGateway(Installation installation) {
+    new StackRecords(installation.layout().state())
+        .read(Component.GATEWAY)
+        .ifPresent(
+            gateway -> installation.host().run("sh", "-c", "kill " + gateway.identity().pid()));
   }
 
   /** The installation's options, with the settings that depend on its files. */
