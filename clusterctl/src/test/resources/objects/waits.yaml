@@ -300,6 +300,10 @@ Machine/m:
   KubeadmControlPlane/cp: {spec: {version: v1.35.3, machineTemplate: {}}},
   MachineDeployment/md: {spec: {template: {spec: {version: v1.36.1}}}, status: {conditions: [{type: RollingOut, status: "True", reason: RollingOut, message: "Rolling out 1 not up-to-date replicas"}]}}}}
 ---
+{cause: ManagedElsewhere, says: "https://new.example.com", next: "clusterctl restore --status", objects: {
+  KubeadmControlPlane/cp: {status: {conditions: [{type: Available, status: "False", reason: NotAvailable, message: "The hosts of all control-plane Machines are gone, and etcd with them.", cause: {code: ControlPlaneLost, subject: etcd}}]}},
+  Cluster/demo: {status: {conditions: [{type: RemoteConnectionProbe, status: "False"}, {type: Paused, status: "True", reason: ManagedElsewhere, message: "The management plane https://new.example.com took this cluster over"}]}}}}
+---
 {cause: HeldAfterRestore, says: "holds this cluster", next: "clusterctl restore --status", objects: {
   Cluster/demo: {status: {conditions: [{type: Paused, status: "True", reason: HeldAfterRestore}]}}}}
 ---

@@ -6,6 +6,8 @@ import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.archive.ArchiveIndex;
 import io.clusterapi.model.archive.Pages;
+import io.clusterapi.model.move.ClusterName;
+import io.clusterapi.model.move.Difference;
 import io.clusterapi.model.move.HeldCluster;
 import io.clusterapi.model.move.Move;
 import io.clusterapi.model.move.MoveEntry;
@@ -15,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -83,6 +86,33 @@ public final class PlaneRestore {
           : new Failure(failure.getMessage(), next);
     }
     throw new Failure("Somebody has aborted this restore.", START_EMPTY);
+  }
+
+  /**
+   * Copies and compares, and leaves the move undecided. No service then plans or writes anything.
+   *
+   * @return whether any cluster differs from its cloud resources
+   */
+  public boolean drill(Plane target, Consumer<ObjectNode> declare) {
+    Move move = target.find(archive.id()).orElseGet(() -> begin(target, declare));
+    if (move.phase().decided()) {
+      throw new Failure(
+          "The restore of this backup on %s has ended.".formatted(target.name()), START_EMPTY);
+    }
+    copy(target, move);
+    out.accept("Comparing the objects with the cloud resources");
+    Map<ClusterName, Set<Difference>> found = PlaneComparison.run(target, cluster -> true, out);
+    found.forEach(
+        (cluster, differences) -> {
+          out.accept("Differs: " + cluster);
+          HeldClusters.describe(differences).forEach(reason -> out.accept("  " + reason));
+        });
+    if (found.isEmpty()) {
+      out.accept("All clusters match their cloud resources.");
+    }
+    out.accept("The drill changed no cluster and no cloud, and nothing is reconciled here.");
+    out.accept("This management plane has the clusters' keys, so remove it when you are done.");
+    return !found.isEmpty();
   }
 
   private Move begin(Plane target, Consumer<ObjectNode> declare) {

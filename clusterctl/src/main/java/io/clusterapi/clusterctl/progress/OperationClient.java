@@ -145,6 +145,7 @@ public record OperationClient(ApiClient api, String namespace, String cluster) {
     return wait.need() != Need.Release
         || wait.cause() == Cause.Paused
         || wait.cause() == Cause.HeldAfterRestore
+        || wait.cause() == Cause.ManagedElsewhere
         || (!kind.equals("EtcdSnapshot") && wait.cause() != Cause.RotationAtRest);
   }
 

@@ -253,6 +253,35 @@ class EveryCauseTest extends CommandTest {
     assertThat(findCause(objects)).isEqualTo(cause);
   }
 
+  /** After a partition, the cloud may answer before the connection to the cluster is back. */
+  @ParameterizedTest
+  @CsvSource({"11:00:00, 11:59:40, false", "11:00:00, 11:58:00, true", "11:59:00, 11:59:40, true"})
+  void aRestoreIsNotOfferedJustAfterAPartitionEnds(String silent, String gone, boolean offered) {
+    Map<String, ObjectNode> objects =
+        build(
+            documents.stream()
+                .filter(one -> one.path("says").asText().equals("and etcd with them"))
+                .findFirst()
+                .orElseThrow());
+    objects
+        .get("Cluster/demo")
+        .withObject("/status/conditions/1")
+        .put("lastTransitionTime", "2026-01-01T" + silent + "Z");
+    ObjectNode machine = objects.get("Machine/m");
+    machine.withObject("/metadata/labels").put(Groups.CONTROL_PLANE_LABEL, "");
+    machine.withObject("/status/nodeRef").put("name", "m");
+    machine
+        .withArray("/status/conditions")
+        .addObject()
+        .put("type", "InfrastructureReady")
+        .put("status", "False")
+        .put("reason", "InstanceTerminated")
+        .put("lastTransitionTime", "2026-01-01T" + gone + "Z");
+
+    Wait wait = find(objects, Instant.parse("2026-01-01T12:00:00Z"));
+    assertThat(RESTORES.matcher(wait.next()).find()).isEqualTo(offered);
+  }
+
   private static JsonNode findCase(Cause cause) {
     return documents.stream()
         .filter(one -> one.path("cause").asText().equals(cause.name()))

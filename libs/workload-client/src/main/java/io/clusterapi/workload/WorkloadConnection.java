@@ -24,8 +24,13 @@ import io.clusterapi.workload.node.Nodes;
 import io.clusterapi.workload.node.RestoredNodes;
 import io.clusterapi.workload.release.HelmRecords;
 import io.clusterapi.workload.survey.Survey;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 
@@ -35,6 +40,7 @@ import java.util.concurrent.ExecutorService;
  */
 public final class WorkloadConnection implements AutoCloseable {
   private static final int ETCD_PORT = 2379;
+  private static final int SMALL_BYTES = 64 << 10;
   private static final String LEADER_LEASE =
       "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/kube-controller-manager";
 
@@ -65,6 +71,47 @@ public final class WorkloadConnection implements AutoCloseable {
    */
   public CompletionStage<Void> probe() {
     return api.probe();
+  }
+
+  /**
+   * A {@link #probe} that reads a small ConfigMap of kube-system from the API server's cache, so it
+   * costs etcd nothing.
+   *
+   * @return its data; empty if it is missing, or larger than 64 KiB
+   */
+  public CompletionStage<Map<String, String>> probeConfigMap(String name) {
+    Buffer body = Buffer.buffer();
+    return api.probe(
+            "/api/v1/namespaces/kube-system/configmaps/" + name + "?resourceVersion=0",
+            piece -> {
+              if (body.length() <= SMALL_BYTES) {
+                body.appendBuffer(piece);
+              }
+            })
+        .handle(
+            (done, failure) -> {
+              if (failure == null) {
+                return body.length() > SMALL_BYTES ? Map.of() : readData(body);
+              }
+              WorkloadException known = WorkloadException.of("probe " + cluster(), failure);
+              if (known.problem() != WorkloadException.Problem.NOT_FOUND) {
+                throw known;
+              }
+              return Map.of();
+            });
+  }
+
+  private static Map<String, String> readData(Buffer configMap) {
+    Map<String, String> data = new HashMap<>();
+    try {
+      if (configMap.toJsonObject().getValue("data") instanceof JsonObject values) {
+        values.forEach(entry -> data.put(entry.getKey(), String.valueOf(entry.getValue())));
+      }
+    } catch (DecodeException e) {
+      throw new WorkloadException(
+          WorkloadException.Problem.OTHER, "the API server's ConfigMap is not a JSON object");
+    }
+    return data;
   }
 
   /**

@@ -7,6 +7,7 @@ import io.clusterapi.clusterctl.command.options.Terminal;
 import io.clusterapi.clusterctl.move.HeldClusters;
 import io.clusterapi.clusterctl.move.Plane;
 import io.clusterapi.clusterctl.move.PlaneRestore;
+import io.clusterapi.clusterctl.move.TakeBack;
 import io.clusterapi.model.move.ClusterName;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     description = {
       "Restores a backup onto an empty management plane.",
-      "Stop the old management plane permanently first. The restore adopts instances that were created after the backup. Clusters that still differ from their cloud resources are held (not reconciled), and the command then exits with 3. If it is interrupted, run it again. To restore a workload cluster's etcd, see clusterctl snapshot."
+      "The restore fences the old management plane, and adopts instances that were created after the backup. Clusters that still differ from their cloud resources are held (not reconciled), and the command then exits with 3. If it is interrupted, run it again. To restore a workload cluster's etcd, see clusterctl snapshot."
     })
 public final class RestoreCommand implements Callable<Integer> {
   private final Terminal terminal;
@@ -45,6 +46,12 @@ public final class RestoreCommand implements Callable<Integer> {
   private boolean verify;
 
   @Option(
+      names = "--drill",
+      description =
+          "Copies the backup to an empty management plane and compares it, but changes no cluster or cloud.")
+  private boolean drill;
+
+  @Option(
       names = "--status",
       description =
           "Compares the held clusters with their cloud resources again, and lists the differences.")
@@ -56,6 +63,13 @@ public final class RestoreCommand implements Callable<Integer> {
       description =
           "Resumes reconciliation of a held cluster, and lists the Machines that its specs delete. May be repeated.")
   private List<String> released = new ArrayList<>();
+
+  @Option(
+      names = "--take-back",
+      paramLabel = "NAME",
+      description =
+          "Takes a held cluster back from the management plane that took it over, and fences that one. May be repeated.")
+  private List<String> takenBack = new ArrayList<>();
 
   @Option(
       names = "--force",
@@ -72,8 +86,9 @@ public final class RestoreCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     refuse(
-        Stream.of(file != null, status, !released.isEmpty()).filter(given -> given).count() != 1,
-        "specify exactly one of FILE, --status and --release");
+        Stream.of(file != null, status, !released.isEmpty(), !takenBack.isEmpty()).filter(given -> given).count() != 1,
+        "specify exactly one of FILE, --status, --release and --take-back");
+    refuse(drill && (file == null || verify), "--drill needs FILE, and excludes --verify");
     refuse(force && released.isEmpty(), "--force needs --release");
     refuse(verify && file == null, "--verify needs FILE");
     Optional<PlaneRestore> backup =
@@ -91,6 +106,15 @@ public final class RestoreCommand implements Callable<Integer> {
     if (!released.isEmpty()) {
       held.release(released.stream().map(ClusterName::parse).toList(), force);
       return 0;
+    }
+    if (drill) {
+      boolean differs =
+          backup.orElseThrow().drill(plane, namespace -> PlaneRestore.declare(api, namespace));
+      return differs ? ExitCodes.NOT_AVAILABLE : 0;
+    }
+    if (!takenBack.isEmpty()) {
+      new TakeBack(plane, terminal.out()::println)
+          .run(takenBack.stream().map(ClusterName::parse).toList());
     }
     backup.ifPresent(one -> one.restore(plane, namespace -> PlaneRestore.declare(api, namespace)));
     return held.report() ? ExitCodes.NOT_AVAILABLE : 0;

@@ -188,6 +188,10 @@ final class MoveTransitions {
             MoveReason.HeldAfterRestore,
             "The management plane was restored, and this cluster may differ from the backup. For"
                 + " details, an administrator can run clusterctl restore --status");
+    return showingHold(cluster, because, now);
+  }
+
+  static Optional<Transition> showingHold(StoredResource cluster, Note because, Instant now) {
     ObjectNode next = cluster.object().deepCopy();
     long generation = next.at("/metadata/generation").asLong();
     var conditions =

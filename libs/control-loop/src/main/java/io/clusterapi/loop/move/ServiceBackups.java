@@ -21,12 +21,14 @@ import io.clusterapi.model.move.CloudSearch;
 import io.clusterapi.model.move.ClusterComparison;
 import io.clusterapi.model.move.ClusterName;
 import io.clusterapi.model.move.DeletedObject;
+import io.clusterapi.model.move.Difference;
 import io.clusterapi.model.move.HeldCluster;
 import io.clusterapi.model.move.HostAdoption;
 import io.clusterapi.model.move.Move;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MoveItem;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.quarkus.arc.All;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import io.vertx.pgclient.PgException;
@@ -50,6 +52,7 @@ class ServiceBackups implements BackupParticipant {
   private final Standstill standstill;
   private final Backlog backlog;
   private final Surveys surveys;
+  private final List<ArrivalListener> listeners;
   private final Clock clock;
   private final SlowAnswers<ClusterComparison> comparisons =
       new SlowAnswers<>(Infrastructure.getDefaultWorkerPool(), WAIT);
@@ -67,6 +70,7 @@ class ServiceBackups implements BackupParticipant {
       Standstill standstill,
       Backlog backlog,
       Surveys surveys,
+      @All List<ArrivalListener> listeners,
       Clock clock) {
     this.moments = new Moments(database);
     this.inventory = inventory;
@@ -76,6 +80,7 @@ class ServiceBackups implements BackupParticipant {
     this.standstill = standstill;
     this.backlog = backlog;
     this.surveys = surveys;
+    this.listeners = listeners;
     this.clock = clock;
   }
 
@@ -157,7 +162,15 @@ class ServiceBackups implements BackupParticipant {
   public Optional<ClusterComparison> compare(String id, ClusterName cluster, boolean asksCloud) {
     return comparisons.ask(
         List.of(id, cluster),
-        () -> surveys.compare(new ClusterKey(cluster.namespace(), cluster.name()), asksCloud));
+        () ->
+            findObjection(cluster)
+                .map(why -> ClusterComparison.of(List.of(new Difference(Difference.Type.UNCHECKED, why))))
+                .orElseGet(
+                    () -> surveys.compare(new ClusterKey(cluster.namespace(), cluster.name()), asksCloud)));
+  }
+
+  private Optional<String> findObjection(ClusterName cluster) {
+    return listeners.stream().flatMap(one -> one.findObjection(cluster).stream()).findFirst();
   }
 
   @Override
@@ -230,6 +243,12 @@ class ServiceBackups implements BackupParticipant {
 
   @Override
   public void resumeAll(List<ClusterName> clusters) {
+    for (ClusterName cluster : clusters) {
+      Optional<String> objection = findObjection(cluster);
+      if (objection.isPresent()) {
+        throw new MoveRefused(cluster + " stays held. " + objection.get());
+      }
+    }
     get(moves.removeHeld(clusters));
     standstill.end();
   }

@@ -15,6 +15,7 @@ import io.clusterapi.model.move.Move;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MoveItem;
 import io.clusterapi.model.move.MoveParticipant;
+import io.quarkus.arc.All;
 import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
@@ -48,6 +49,7 @@ public class ServiceMoves implements MoveParticipant {
   private final MoveTransitions transitions;
   private final Surveys surveys;
   private final ServiceBackups backups;
+  private final List<ArrivalListener> listeners;
   private final String version;
 
   ServiceMoves(
@@ -60,6 +62,7 @@ public class ServiceMoves implements MoveParticipant {
       Backlog backlog,
       Surveys surveys,
       ServiceBackups backups,
+      @All List<ArrivalListener> listeners,
       @ConfigProperty(name = "quarkus.application.version") String version) {
     this.moves = moves;
     this.inventory = inventory;
@@ -69,6 +72,7 @@ public class ServiceMoves implements MoveParticipant {
     this.backlog = backlog;
     this.surveys = surveys;
     this.backups = backups;
+    this.listeners = listeners;
     this.transitions = new MoveTransitions(definition.owner());
     this.version = version;
   }
@@ -223,8 +227,12 @@ public class ServiceMoves implements MoveParticipant {
     if (!move.ended() && move.givesUp()) {
       refuseLeftovers(move);
     }
+    if (!move.ended() && move.side() == Move.Side.TARGET && !move.givesUp() && !move.adopts()) {
+      listeners.forEach(listener -> listener.beforeEnd(move));
+    }
     get(moves.end(id));
     open();
+    listeners.forEach(ArrivalListener::afterEnd);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.clusterapi.loop.operation;
 
 import io.clusterapi.loop.plan.ClusterKey;
+import io.clusterapi.loop.plan.OperationIntent;
 import io.smallrye.mutiny.Uni;
 import java.util.function.Predicate;
 
@@ -19,6 +20,14 @@ public interface OperationHandler {
    */
   default int atOnce() {
     return Integer.MAX_VALUE;
+  }
+
+  /**
+   * Whether it may change a workload cluster, a cloud or a snapshot store. Such a try first passes
+   * the {@link OperationGate}.
+   */
+  default boolean writesOutside(OperationIntent intent) {
+    return true;
   }
 
   /**

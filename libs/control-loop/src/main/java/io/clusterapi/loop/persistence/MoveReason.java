@@ -9,5 +9,6 @@ public enum MoveReason implements Reason {
   MovedIn,
   MovedAway,
   HeldAfterRestore,
+  ManagedElsewhere,
   HostsAdopted
 }

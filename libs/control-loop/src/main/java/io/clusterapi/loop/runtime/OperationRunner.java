@@ -8,6 +8,8 @@ import io.clusterapi.loop.fairness.Storms;
 import io.clusterapi.loop.leadership.Ownership;
 import io.clusterapi.loop.operation.CallNotes;
 import io.clusterapi.loop.operation.OperationFailure;
+import io.clusterapi.loop.operation.OperationGate;
+import io.clusterapi.loop.operation.OperationGate.Verdict;
 import io.clusterapi.loop.operation.OperationHandler;
 import io.clusterapi.loop.operation.OperationResult;
 import io.clusterapi.loop.operation.OperationTry;
@@ -50,6 +52,7 @@ import org.jboss.logging.Logger;
 @ApplicationScoped
 class OperationRunner {
   private static final Logger LOG = Logger.getLogger(OperationRunner.class);
+  private static final Duration GATE_PAUSE = Duration.ofSeconds(2);
 
   /** Receives outcomes. */
   interface Outcomes {
@@ -57,6 +60,7 @@ class OperationRunner {
   }
 
   private final Map<String, OperationHandler> handlers = new HashMap<>();
+  private final List<OperationGate> gates;
   private final Vertx vertx;
   private final Clock clock;
   private final Seniority seniority;
@@ -105,6 +109,7 @@ class OperationRunner {
   OperationRunner(
       Fence fence,
       @All List<OperationHandler> handlers,
+      @All List<OperationGate> gates,
       Vertx vertx,
       Clock clock,
       Seniority seniority,
@@ -115,6 +120,7 @@ class OperationRunner {
       MeterRegistry metrics,
       @ConfigProperty(name = "capi.operations.at-once", defaultValue = "64") int atOnce) {
     handlers.forEach(handler -> this.handlers.put(handler.type(), handler));
+    this.gates = gates;
     this.vertx = vertx;
     this.clock = clock;
     this.seniority = seniority;
@@ -232,6 +238,68 @@ class OperationRunner {
   }
 
   private void attempt(Tried tried) {
+    boolean writes =
+        find(tried.intent.type()).filter(handler -> handler.writesOutside(tried.intent)).isPresent();
+    if (gates.isEmpty() || !writes) {
+      attempt(tried, Verdict.PERMITTED);
+      return;
+    }
+    CompletableFuture<Void> reported = tried.reported;
+    gates
+        .get(0)
+        .check(tried.clusterKey, false)
+        .emitOn(Infrastructure.getDefaultWorkerPool())
+        .subscribe()
+        .with(
+            verdict -> {
+              if (verdict == Verdict.WAIT || !isWanted(tried)) {
+                postpone(tried);
+                over(reported);
+              } else {
+                attempt(tried, verdict);
+              }
+            });
+  }
+
+  /** The gate's answer may take seconds. */
+  private synchronized boolean isWanted(Tried tried) {
+    return !tried.forgotten && !stopped && mayAct(tried.clusterKey);
+  }
+
+  /** Nothing was tried, so the planner hears nothing. */
+  private synchronized void postpone(Tried tried) {
+    tried.attempt--;
+    if (freed(tried) && !stopped) {
+      OperationFailure waits = awaitingGate();
+      tried.problem = new Problem(waits.reason(), waits.getMessage());
+      tried.timer = vertx.setTimer(GATE_PAUSE.toMillis(), id -> again(tried));
+    }
+  }
+
+  private static OperationFailure awaitingGate() {
+    return OperationFailure.throttled(
+        "AwaitingManagerCheck",
+        "Waiting to confirm that no other management plane manages this cluster",
+        GATE_PAUSE);
+  }
+
+  private Uni<Void> recheck(ClusterKey clusterKey) {
+    return Uni.createFrom()
+        .deferred(() -> gates.get(0).check(clusterKey, true))
+        .chain(
+            verdict ->
+                verdict == Verdict.WAIT
+                    ? Uni.createFrom().failure(awaitingGate())
+                    : Uni.createFrom().voidItem());
+  }
+
+  private void attempt(Tried tried, Verdict verdict) {
+    OperationTry attempt =
+        new OperationTry(
+            tried.clusterKey,
+            tried.intent,
+            tried.attempt,
+            verdict == Verdict.UNVERIFIED ? Optional.of(recheck(tried.clusterKey)) : Optional.empty());
     Uni<OperationResult> run;
     try {
       OperationHandler handler = handler(tried.intent.type());
@@ -240,7 +308,7 @@ class OperationRunner {
               .held()
               .chain(
                   () ->
-                      handler.run(new OperationTry(tried.clusterKey, tried.intent, tried.attempt)));
+                      handler.run(attempt));
     } catch (RuntimeException e) {
       run = Uni.createFrom().failure(e);
     }

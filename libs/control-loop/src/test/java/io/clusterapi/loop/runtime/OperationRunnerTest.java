@@ -66,6 +66,7 @@ class OperationRunnerTest {
         new OperationRunner(
             new Fence(),
             List.of(new SecondTime()),
+            List.of(),
             vertx,
             Clock.systemUTC(),
             new Seniority(),
@@ -124,6 +125,7 @@ class OperationRunnerTest {
     new OperationRunner(
             new Fence(),
             List.of(refusedTwice),
+            List.of(),
             vertx,
             Clock.systemUTC(),
             new Seniority(),
@@ -168,6 +170,7 @@ class OperationRunnerTest {
         new OperationRunner(
             fence,
             List.of(slow),
+            List.of(),
             vertx,
             Clock.systemUTC(),
             new Seniority(),

@@ -148,4 +148,9 @@ public interface PartDriver {
      */
     LOOKUP
   }
+
+  /** False if the part is an object of the management plane, such as a Secret. */
+  default boolean writesOutside() {
+    return true;
+  }
 }

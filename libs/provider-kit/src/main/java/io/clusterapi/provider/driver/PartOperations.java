@@ -8,6 +8,7 @@ import io.clusterapi.loop.operation.OperationHandler;
 import io.clusterapi.loop.operation.OperationResult;
 import io.clusterapi.loop.operation.OperationTry;
 import io.clusterapi.loop.plan.ClusterKey;
+import io.clusterapi.loop.plan.OperationIntent;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.PartDriver.Uniqueness;
@@ -72,6 +73,13 @@ public final class PartOperations implements OperationHandler {
     return PartGraph.OPERATION_TYPE;
   }
 
+  /** A managed cluster's marker cannot be read until its kubeconfig is renewed. */
+  @Override
+  public boolean writesOutside(OperationIntent intent) {
+    PartDriver driver = drivers.get(read(intent.request()).kind());
+    return driver == null || driver.writesOutside();
+  }
+
   @Override
   public Uni<OperationResult> run(OperationTry attempt) {
     PartRequest request = read(attempt.intent().request());
@@ -107,7 +115,8 @@ public final class PartOperations implements OperationHandler {
         new PartTry(attempt.clusterKey(), request, attempt.intent().token(), attempt.attempt());
     Function<Optional<String>, Uni<OperationResult>> work =
         account ->
-            claim(part)
+            recheck(attempt, driver, part)
+                .chain(() -> claim(part))
                 .chain(() -> dispatchWhenShown(driver, part, address))
                 .map(outcome -> result(outcome, account));
     return Uni.createFrom()
@@ -120,6 +129,27 @@ public final class PartOperations implements OperationHandler {
         .onFailure()
         .transform(
             failure -> withProgress(classify(failure, part, address), driver, part, address));
+  }
+
+  /**
+   * The end of a partition would let a call through whose check had failed. So the cloud must first
+   * answer a read, and the cluster must still be silent after that.
+   */
+  private static Uni<Void> recheck(OperationTry attempt, PartDriver driver, PartTry part) {
+    if (attempt.recheck().isEmpty()) {
+      return Uni.createFrom().voidItem();
+    }
+    return Uni.createFrom()
+        .deferred(() -> driver.find(part))
+        .onFailure(failure -> !isUnanswered(failure))
+        .recoverWithNull()
+        .chain(attempt.recheck()::get);
+  }
+
+  private static boolean isUnanswered(Throwable failure) {
+    return CloudException.is(failure, Category.UNKNOWN_OUTCOME)
+        || CloudException.is(failure, Category.THROTTLED)
+        || CloudException.is(failure, Category.UNAUTHORIZED);
   }
 
   /** Tells the planner what a failed creation has left in the cloud. */

@@ -59,6 +59,11 @@ public abstract class SecretDriver implements PartDriver {
     return Uniqueness.NAME;
   }
 
+  @Override
+  public final boolean writesOutside() {
+    return false;
+  }
+
   /** The name is known beforehand, and {@link #configure} writes the Secret if it is missing. */
   @Override
   public final Uni<Optional<String>> find(PartTry attempt) {

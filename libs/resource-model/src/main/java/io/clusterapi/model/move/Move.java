@@ -28,6 +28,9 @@ public record Move(
   /** The peer of a move that only stops the services while held clusters adopt hosts. */
   public static final String ADOPTION = "adoption";
 
+  /** The peer of a move without objects, which takes clusters back from a successor. */
+  public static final String TAKE_BACK = "take-back";
+
   public Move {
     clusters = clusters == null ? List.of() : List.copyOf(clusters);
   }
@@ -77,6 +80,9 @@ public record Move(
 
   /** For example "the move to https://example.org:6443". */
   public String title() {
+    if (takesBack()) {
+      return "the take-back from " + peerName;
+    }
     if (restores()) {
       return "the restore of " + peerName;
     }
@@ -84,7 +90,11 @@ public record Move(
   }
 
   public boolean restores() {
-    return peer.equals(BACKUP) || adopts();
+    return peer.equals(BACKUP) || adopts() || takesBack();
+  }
+
+  public boolean takesBack() {
+    return peer.equals(TAKE_BACK);
   }
 
   public boolean adopts() {

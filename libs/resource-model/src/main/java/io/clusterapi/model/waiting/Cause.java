@@ -16,6 +16,7 @@ public enum Cause {
   // the whole cluster
   Paused(Release),
   HeldAfterRestore(Release),
+  ManagedElsewhere(Release),
   DeletionPending(Repair),
   Deleting(Promise.DELETION),
   Restoring(Promise.RESTORE),

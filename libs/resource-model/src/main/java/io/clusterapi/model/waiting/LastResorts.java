@@ -11,9 +11,33 @@ record LastResorts(Facts facts) {
   /** An instance or a hook gets this long to recover or to finish before it is given up. */
   private static final Duration PATIENCE = Duration.ofMinutes(15);
 
+  /** Longer than a connection needs to come back after a partition. */
+  private static final Duration RECONNECTION = Duration.ofMinutes(1);
+
+  /** After the loss of instances, the cloud shows it within this time of the API server's silence. */
+  private static final Duration SAME_EVENT = Duration.ofMinutes(3);
+
   /** An unknown connection is no evidence. */
   boolean isApiServerSilent() {
-    return Reported.of(facts.cluster(), "RemoteConnectionProbe").status().equals(Conditions.FALSE);
+    Reported probe = Reported.of(facts.cluster(), "RemoteConnectionProbe");
+    return probe.status().equals(Conditions.FALSE) && !mayEndPartition(probe);
+  }
+
+  /**
+   * Whether the cloud has just shown a lost instance, long after the connection broke. That is how
+   * the end of a partition looks, during which a successor has replaced the Machines.
+   */
+  private boolean mayEndPartition(Reported probe) {
+    return facts.unsettledMachines().stream()
+        .filter(machine -> isMember(machine) && isGone(machine))
+        .flatMap(
+            machine ->
+                Stream.of(Fault.TYPE, "InfrastructureReady")
+                    .flatMap(type -> Reported.unmet(machine, type).stream()))
+        .flatMap(loss -> LatestProgress.parse(loss.since()).stream())
+        .anyMatch(
+            seen ->
+                seen.plus(RECONNECTION).isAfter(facts.now()) && probe.beganBefore(seen.minus(SAME_EVENT)));
   }
 
   /** Offers a command that replaces the data in etcd, but never while the API server may answer. */

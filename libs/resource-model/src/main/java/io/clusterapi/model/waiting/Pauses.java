@@ -21,6 +21,17 @@ final class Pauses {
                   "An administrator must release it. To see how it differs from the backup",
                   HELD_CLUSTERS));
     }
+    if (paused.cause() == Cause.ManagedElsewhere) {
+      return Optional.of(
+          Wait.of(Cause.ManagedElsewhere, "Another management plane manages this cluster")
+              .about(cluster)
+              .detail(paused.message() + ". No service here changes it, and its status is outdated")
+              .since(paused.since())
+              .look(
+                  "Use that management plane. If it is gone, an administrator can run clusterctl"
+                      + " restore --take-back. To list the held clusters",
+                  HELD_CLUSTERS));
+    }
     return find(
         cluster,
         Wait.of(Cause.Paused, "Paused").detail("No service changes or repairs this cluster"));

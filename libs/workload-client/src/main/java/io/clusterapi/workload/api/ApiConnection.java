@@ -176,9 +176,14 @@ public final class ApiConnection implements AutoCloseable {
 
   /** Requests {@code /}. If no answer comes in time, the next request gets a new connection. */
   public CompletionStage<Void> probe() {
+    return probe("/", piece -> {});
+  }
+
+  /** The same with another path, whose body the sink gets piece by piece. */
+  public CompletionStage<Void> probe(String path, Consumer<Buffer> sink) {
     String action = "probe " + cluster;
-    return new BoundedRead("/", MAX_PROBE_BYTES, settings.probeTimeout(), piece -> {})
-        .send(action, timers(), endpoint.open(request("/", Map.of())))
+    return new BoundedRead(path, MAX_PROBE_BYTES, settings.probeTimeout(), sink)
+        .send(action, timers(), endpoint.open(request(path, Map.of())))
         .handle(
             (done, failure) -> {
               if (failure == null) {

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 final class Fleet {
   /** Only a change of an object ends these causes. The clock never does. */
   private static final Set<Cause> TIMELESS =
-      Set.of(Cause.None, Cause.Paused, Cause.HeldAfterRestore);
+      Set.of(Cause.None, Cause.Paused, Cause.HeldAfterRestore, Cause.ManagedElsewhere);
 
   /**
    * @param readsShared whether the answer depends on a RolloutPolicy or a MaintenanceWindow

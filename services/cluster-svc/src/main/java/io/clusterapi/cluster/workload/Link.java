@@ -1,6 +1,8 @@
 package io.clusterapi.cluster.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.cluster.fence.KubeconfigSecrets;
+import io.clusterapi.cluster.fence.MarkerProbe;
 import io.clusterapi.cluster.planning.state.WorkloadWatchRequest;
 import io.clusterapi.cluster.planning.workload.KubeadmObservation;
 import io.clusterapi.cluster.planning.workload.LinkObservation;
@@ -17,11 +19,9 @@ import io.clusterapi.workload.api.WorkloadException;
 import io.clusterapi.workload.node.NodeObservation;
 import io.clusterapi.workload.node.NodeWatch;
 import io.fabric8.kubernetes.api.model.Secret;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -59,6 +59,7 @@ final class Link {
   private final Timers timers;
   private final Clock clock;
   private final Observations observations;
+  private final MarkerProbe.Reader markers;
   private final ProbePace pace;
   private final Ticks ticks;
   private final EtcdPulse pulse;
@@ -96,6 +97,7 @@ final class Link {
       Timers timers,
       Clock clock,
       Observations observations,
+      MarkerProbe.Reader markers,
       ProbePace pace) {
     this.clusterKey = clusterKey;
     this.clusterUid = clusterUid;
@@ -106,6 +108,7 @@ final class Link {
     this.timers = timers;
     this.clock = clock;
     this.observations = observations;
+    this.markers = markers;
     this.pace = pace;
     this.ticks = new Ticks(timers, System::nanoTime);
     boolean inDoubt = watchRequest.known().etcdInDoubt();
@@ -211,11 +214,7 @@ final class Link {
     if (closed) {
       return;
     }
-    Optional<String> kubeconfig =
-        secret
-            .map(Secret::getData)
-            .map(data -> data.get("value"))
-            .map(value -> new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8));
+    Optional<String> kubeconfig = secret.flatMap(KubeconfigSecrets::read);
     if (kubeconfig.isEmpty()) {
       disconnectAndRetry(
           "Secret " + clusterKey.namespace() + "/" + secretName + " has no key named value");
@@ -327,7 +326,7 @@ final class Link {
 
   private Probes createProbes(WorkloadConnection attempt) {
     return new Probes(
-        attempt::probe,
+        new MarkerProbe(attempt, markers),
         pace,
         clusterKey.toString(),
         ticks,

@@ -1,5 +1,6 @@
 package io.clusterapi.cluster.workload;
 
+import io.clusterapi.cluster.fence.ClusterFence;
 import io.clusterapi.cluster.planning.cluster.ClusterController;
 import io.clusterapi.cluster.planning.state.WorkloadWatchRequest;
 import io.clusterapi.cluster.planning.workload.NodesObservation;
@@ -47,6 +48,7 @@ class Links implements WatchRequestListener {
   private final Timers timers;
   private final Clock clock;
   private final Instance<Observations> observations;
+  private final Instance<ClusterFence> fence;
   private final ExecutorService workers;
   private final WorkloadClients clients;
   private final ProbePace pace;
@@ -71,6 +73,7 @@ class Links implements WatchRequestListener {
       Vertx vertx,
       Clock clock,
       Instance<Observations> observations,
+      Instance<ClusterFence> fence,
       MeterRegistry metrics,
       @ConfigProperty(name = "capi.workload.threads", defaultValue = "8") int threads,
       @ConfigProperty(name = "capi.workload.dns-servers") Optional<List<String>> dnsServers,
@@ -91,6 +94,7 @@ class Links implements WatchRequestListener {
     this.timers = new YieldingTimers(Timers.of(vertx), System::nanoTime, postponed::increment);
     this.clock = clock;
     this.observations = observations;
+    this.fence = fence;
     this.workers =
         Executors.newFixedThreadPool(
             threads,
@@ -153,6 +157,7 @@ class Links implements WatchRequestListener {
               timers,
               clock,
               observations.get(),
+              data -> fence.get().notice(clusterKey, ownerUid, data),
               pace);
       links.put(ownerUid, new Entry(wanted, link));
       if (entry == null && wanted.allowsDelay()) {

@@ -339,6 +339,7 @@ class LinkTest {
             told.add(observation);
           }
         },
+        marker -> {},
         pace);
   }
 

@@ -5,6 +5,7 @@ import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.operation.OperationHandler;
 import io.clusterapi.loop.operation.OperationResult;
 import io.clusterapi.loop.operation.OperationTry;
+import io.clusterapi.loop.plan.OperationIntent;
 import io.clusterapi.machine.planning.set.TemplateCheck;
 import io.clusterapi.model.ForeignKinds;
 import io.clusterapi.model.Kind;
@@ -32,6 +33,11 @@ class FindTemplates implements OperationHandler {
   @Override
   public String type() {
     return TemplateCheck.OPERATION;
+  }
+
+  @Override
+  public boolean writesOutside(OperationIntent intent) {
+    return false;
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.clusterapi.controlplane.operation.cluster.Request;
 import io.clusterapi.loop.operation.OperationHandler;
 import io.clusterapi.loop.operation.OperationResult;
 import io.clusterapi.loop.operation.OperationTry;
+import io.clusterapi.loop.plan.OperationIntent;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import java.time.Clock;
@@ -27,6 +28,11 @@ abstract class KeyOperation implements OperationHandler {
   @Override
   public int atOnce() {
     return Keys.MADE_AT_ONCE;
+  }
+
+  @Override
+  public boolean writesOutside(OperationIntent intent) {
+    return false;
   }
 
   @Override

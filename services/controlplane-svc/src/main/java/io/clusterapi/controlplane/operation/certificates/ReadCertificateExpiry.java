@@ -6,6 +6,7 @@ import io.clusterapi.controlplane.planning.machines.CertificateExpiry;
 import io.clusterapi.loop.operation.OperationHandler;
 import io.clusterapi.loop.operation.OperationResult;
 import io.clusterapi.loop.operation.OperationTry;
+import io.clusterapi.loop.plan.OperationIntent;
 import io.clusterapi.model.Mapper;
 import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -23,6 +24,11 @@ class ReadCertificateExpiry implements OperationHandler {
   @Override
   public String type() {
     return CertificateExpiry.READ;
+  }
+
+  @Override
+  public boolean writesOutside(OperationIntent intent) {
+    return false;
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.clusterapi.controlplane.planning.machines.EtcdMembers;
 import io.clusterapi.loop.operation.OperationHandler;
 import io.clusterapi.loop.operation.OperationResult;
 import io.clusterapi.loop.operation.OperationTry;
+import io.clusterapi.loop.plan.OperationIntent;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.workload.etcd.Etcd;
 import io.clusterapi.workload.etcd.EtcdDatabase;
@@ -36,6 +37,11 @@ class ObserveEtcd implements OperationHandler {
   @Override
   public String type() {
     return EtcdMembers.OBSERVE;
+  }
+
+  @Override
+  public boolean writesOutside(OperationIntent intent) {
+    return false;
   }
 
   @Override

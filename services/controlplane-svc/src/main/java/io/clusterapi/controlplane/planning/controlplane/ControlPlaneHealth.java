@@ -122,7 +122,7 @@ final class ControlPlaneHealth {
           + " management plane manages this cluster";
     }
     return scope.stackedEtcd()
-        ? "%s, and etcd with them. Restore a snapshot: clusterctl snapshot restore %s -n %s"
+        ? "%s, and etcd with them. For the next step, run clusterctl describe cluster %s -n %s"
             .formatted(NO_HOST, scope.cluster().name(), scope.cluster().namespace())
         : NO_HOST;
   }

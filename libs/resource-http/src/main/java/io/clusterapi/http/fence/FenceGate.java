@@ -1,0 +1,133 @@
+package io.clusterapi.http.fence;
+
+import io.clusterapi.http.InternalCall;
+import io.clusterapi.http.ServiceClient;
+import io.clusterapi.http.fence.FenceCheck.Answer;
+import io.clusterapi.http.fence.FenceCheck.Question;
+import io.clusterapi.loop.operation.OperationGate;
+import io.clusterapi.loop.plan.ClusterKey;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.Owner;
+import io.smallrye.mutiny.Uni;
+import io.vertx.core.http.HttpMethod;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Function;
+import org.jboss.logging.Logger;
+
+/**
+ * Asks cluster-svc before an operation writes. While cluster-svc does not answer, a cluster that
+ * was just checked goes on. Others wait for some minutes, because an old server may be booting.
+ */
+public final class FenceGate implements OperationGate {
+  private static final Logger LOG = Logger.getLogger(FenceGate.class);
+
+  /** The longest wait for cluster-svc, and the age up to which a permit replaces its answer. */
+  static final Duration PATIENCE = Duration.ofMinutes(5);
+
+  /** cluster-svc may have to fetch a kubeconfig, and then to wait for the cluster. */
+  private static final long CALL_MILLIS = 20_000;
+
+  private static final Duration ASK_AGAIN = Duration.ofSeconds(10);
+
+  private record Permit(Instant given, Instant until) {}
+
+  private final Function<Question, Uni<Answer>> ask;
+  private final InstantSource clock;
+  private final Map<ClusterKey, Permit> permits = new HashMap<>();
+  private Instant prunedAt;
+  private Instant firstFailure;
+  private Instant lastFailure;
+
+  public FenceGate(Function<Question, Uni<Answer>> ask, InstantSource clock) {
+    this.ask = ask;
+    this.clock = clock;
+    this.prunedAt = clock.instant();
+  }
+
+  /** Asks another process. Release 0.7 lacks the call, and has no fence. */
+  public static Uni<Answer> askClusterService(ServiceClient services, Question question) {
+    return Uni.createFrom()
+        .completionStage(
+            () ->
+                services
+                    .waiting(CALL_MILLIS)
+                    .send(
+                        Owner.CLUSTER,
+                        HttpMethod.POST,
+                        InternalCall.PATH + FenceCheck.CALL,
+                        Map.of("Content-Type", "application/json"),
+                        Mapper.toBytes(Mapper.json().valueToTree(question)))
+                    .toCompletionStage())
+        .map(
+            reply -> {
+              if (!reply.ok() && reply.code() != 404) {
+                throw new IllegalStateException("cluster-svc answered " + reply.code());
+              }
+              return reply.ok() ? Mapper.value(reply.body(), Answer.class) : Answer.permit(ASK_AGAIN);
+            })
+        .onFailure(
+            failure ->
+                failure instanceof ServiceClient.Failure known
+                    && known.problem() == ServiceClient.Problem.OwnerUnknown)
+        .recoverWithItem(Answer.permit(PATIENCE));
+  }
+
+  @Override
+  public Uni<Verdict> check(ClusterKey cluster, boolean fresh) {
+    if (cluster.isShared() || isPermitted(cluster)) {
+      return Uni.createFrom().item(Verdict.PERMITTED);
+    }
+    return Uni.createFrom()
+        .deferred(() -> ask.apply(new Question(cluster.namespace(), cluster.cluster(), fresh)))
+        .map(answer -> remember(cluster, answer))
+        .onFailure()
+        .recoverWithItem(failure -> decideAlone(cluster, failure));
+  }
+
+  private synchronized boolean isPermitted(ClusterKey cluster) {
+    Permit permit = permits.get(cluster);
+    Instant now = clock.instant();
+    return permit != null && !now.isBefore(permit.given()) && now.isBefore(permit.until());
+  }
+
+  private synchronized Verdict remember(ClusterKey cluster, Answer answer) {
+    Instant now = clock.instant();
+    firstFailure = null;
+    if (isOld(prunedAt, now)) {
+      prunedAt = now;
+      permits.values().removeIf(permit -> isOld(permit.given(), now));
+    }
+    if (answer.verdict() == Verdict.PERMITTED) {
+      permits.put(cluster, new Permit(now, now.plusMillis(answer.validMillis())));
+    } else {
+      permits.remove(cluster);
+    }
+    return answer.verdict();
+  }
+
+  private synchronized Verdict decideAlone(ClusterKey cluster, Throwable failure) {
+    Instant now = clock.instant();
+    if (firstFailure == null || isOld(lastFailure, now)) {
+      firstFailure = now;
+      LOG.warnf(
+          "cluster-svc cannot confirm that this management plane manages cluster %s, so changes to"
+              + " clusters wait for up to %d minutes: %s",
+          cluster, PATIENCE.toMinutes(), failure.getMessage());
+    }
+    lastFailure = now;
+    Permit last = permits.get(cluster);
+    if (last != null && !isOld(last.given(), now)) {
+      permits.put(cluster, new Permit(last.given(), now.plus(ASK_AGAIN)));
+      return Verdict.PERMITTED;
+    }
+    return isOld(firstFailure, now) ? Verdict.PERMITTED : Verdict.WAIT;
+  }
+
+  private static boolean isOld(Instant time, Instant now) {
+    return Duration.between(time, now).abs().compareTo(PATIENCE) >= 0;
+  }
+}
