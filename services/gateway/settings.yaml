@@ -23,6 +23,13 @@ Gateway:
   capi.oidc.client-id:
     default: none, required with an issuer
     meaning: OIDC client ID, which must be one of a token's audiences.
+  capi.oidc.cli-client-id:
+    default: the web UI's client
+    meaning: A public OIDC client for `clusterctl login`. Its ID tokens are accepted too.
+  capi.oidc.cli-scopes:
+    default: those of the web UI, and `offline_access` if the issuer offers it
+    meaning: Scopes that `clusterctl login` requests.
+  capi.oidc.cli-session-life: Longest lifetime of a session of `clusterctl login`, if the issuer renews it.
   capi.oidc.jwks-url:
     default: from the issuer's discovery document
     meaning: URL of the issuer's signing keys (JWKS).
