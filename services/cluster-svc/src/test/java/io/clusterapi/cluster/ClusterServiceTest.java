@@ -29,6 +29,7 @@ import io.clusterapi.planning.Reason;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
+import io.restassured.path.json.JsonPath;
 import jakarta.inject.Inject;
 import java.time.Instant;
 import java.util.List;
@@ -87,6 +88,50 @@ class ClusterServiceTest extends HttpApiContract {
     assertThat(callTickets("take", "t1", 0)).isEqualTo("of t1");
     assertThat(callTickets("take", "t1", 0)).isNull();
     assertThat(RestAssured.post(InternalCall.PATH + "tickets").statusCode()).isEqualTo(401);
+  }
+
+  @Test
+  void aTicketIsReplacedOnlyFromItsCurrentValueAndRevokedWithItsHolder() {
+    String holder = cluster + "-holder";
+    String id = "\"id\":\"%s-renewed\",".formatted(cluster);
+    String replace = id + "\"expected\":\"a\",\"value\":\"%s\"";
+    String holders = "\"holders\":[\"nobody\",\"%s\"]".formatted(holder);
+    call(
+        "tickets",
+        "put",
+        id + "\"holder\":\"%s\",\"value\":\"a\",\"seconds\":60".formatted(holder));
+
+    assertThat(call("tickets", "replace", replace.formatted("b")).getString("value"))
+        .isEqualTo("b");
+    assertThat(call("tickets", "replace", replace.formatted("c")).getString("value"))
+        .isEqualTo("b");
+    assertThat(call("tickets", "list", holders).getList("tickets.holder")).containsExactly(holder);
+    assertThat(call("tickets", "revoke", holders).getList("tickets")).hasSize(1);
+    assertThat(call("tickets", "list", holders).getList("tickets")).isEmpty();
+    assertThat(call("tickets", "replace", replace.formatted("d")).getString("value")).isNull();
+  }
+
+  @Test
+  void aPersonIsFoundByUserNameOrByTheLatestEmailAddressInAnyCase() {
+    String person = "\"user\":\"oidc:1\",\"displayName\":\"Olga\",\"email\":\"%s\"";
+    callTickets("put", "no-json", 60);
+    call("people", "put", person.formatted("old@example.com"));
+    call("people", "put", person.formatted("new@example.com"));
+
+    for (String text : new String[] {"oidc:1", "olga", "NEW@example.com", "old@example.com"}) {
+      assertThat(call("people", "search", "\"text\":\"" + text + "\"").getList("people.user"))
+          .as(text)
+          .hasSize(text.startsWith("old") ? 0 : 1);
+    }
+  }
+
+  private JsonPath call(String name, String action, String fields) {
+    return withBody("application/json", "{\"action\":\"%s\",%s}".formatted(action, fields))
+        .post(InternalCall.PATH + name)
+        .then()
+        .statusCode(200)
+        .extract()
+        .jsonPath();
   }
 
   private String callTickets(String action, String id, int seconds) {

@@ -1,14 +1,18 @@
 package io.clusterapi.cluster.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.http.InternalCall;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.model.Mapper;
 import io.smallrye.mutiny.Uni;
 import io.vertx.mutiny.sqlclient.Pool;
+import io.vertx.mutiny.sqlclient.Row;
 import io.vertx.mutiny.sqlclient.Tuple;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 
 /**
  * Keeps the sign-in links and sessions of all gateways, which have no database (ADR 0040). The
@@ -35,6 +39,16 @@ class TicketTable implements InternalCall {
   private static final String VALID =
       " from ticket where id = $1 and expires_at > clock_timestamp()";
 
+  /** Writes and returns the row also if it has changed, so that the caller learns who has won. */
+  private static final String REPLACE =
+      """
+      update ticket set value = case when value = $2 then $3 else value end
+      where id = $1 and expires_at > clock_timestamp() returning value
+      """;
+
+  private static final String OF_HOLDERS =
+      " from ticket where holder = any($1) and expires_at > clock_timestamp()";
+
   private final Pool pool;
 
   TicketTable(Pool pool) {
@@ -59,8 +73,36 @@ class TicketTable implements InternalCall {
                   .addLong(request.path("seconds").asLong()));
       case "find" -> run("select value" + VALID, id);
       case "take" -> run("delete" + VALID + " returning value", id);
-      default -> throw ApiFailure.badRequest("action: expected put, find or take");
+      case "replace" ->
+          run(
+              REPLACE,
+              id.addString(request.path("expected").asText())
+                  .addString(request.path("value").asText()));
+      case "list" -> list("select holder, expires_at" + OF_HOLDERS, request);
+      case "revoke" -> list("delete" + OF_HOLDERS + " returning holder, expires_at", request);
+      default ->
+          throw ApiFailure.badRequest("action: expected put, find, take, replace, list or revoke");
     };
+  }
+
+  private Uni<ObjectNode> list(String statement, JsonNode request) {
+    String[] holders =
+        request.path("holders").valueStream().map(JsonNode::asText).toArray(String[]::new);
+    return pool.preparedQuery("with found as (" + statement + ") select * from found order by 2")
+        .execute(Tuple.tuple().addArrayOfString(holders))
+        .map(
+            rows -> {
+              ObjectNode answer = Mapper.json().createObjectNode();
+              ArrayNode tickets = answer.putArray("tickets");
+              for (Row row : rows) {
+                Instant expires = row.getOffsetDateTime(1).toInstant();
+                tickets
+                    .addObject()
+                    .put("holder", row.getString(0))
+                    .put("expires", expires.truncatedTo(ChronoUnit.SECONDS).toString());
+              }
+              return answer;
+            });
   }
 
   private Uni<ObjectNode> run(String statement, Tuple values) {
@@ -68,7 +110,8 @@ class TicketTable implements InternalCall {
         .execute(values)
         .map(
             rows -> {
-              ObjectNode answer = Mapper.json().createObjectNode();
+              // Release 0.7 lacks this field, and the action that it announces.
+              ObjectNode answer = Mapper.json().createObjectNode().put("replaceable", true);
               rows.forEach(row -> answer.put("value", row.getString(0)));
               return answer;
             });

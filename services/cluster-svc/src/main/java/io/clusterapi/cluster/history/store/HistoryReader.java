@@ -75,9 +75,11 @@ public class HistoryReader {
 
   private final Sessions sessions;
   private final Retention retention;
+  private final PersonDirectory people;
   private final Clock clock;
 
-  HistoryReader(Sessions sessions, Retention retention, Clock clock) {
+  HistoryReader(Sessions sessions, Retention retention, PersonDirectory people, Clock clock) {
+    this.people = people;
     this.sessions = sessions;
     this.retention = retention;
     this.clock = clock;
@@ -165,7 +167,8 @@ public class HistoryReader {
             "ended", span.end(),
             "nextBegin", span.nextBegin()));
     return select(ENTRIES + rest, values, limit)
-        .map(rows -> rows.stream().map(row -> toItem(row, selection.kinds())).toList());
+        .map(rows -> rows.stream().map(row -> toItem(row, selection.kinds())).toList())
+        .chain(people::addDisplayNames);
   }
 
   /** Lists the objects as they were at a time, in order of UID. */
