@@ -169,7 +169,7 @@ public class GatewayRoutes {
     gateway.serve(new DiagnosticsEndpoint(authorization, probes));
     gateway.serve(new RecoveryEndpoint(authorization, audit, recovery));
     Gateway.PATHS.forEach(path -> router.route(path).handler(gateway::handle));
-    page.mount(router, authentication, authorization);
+    gateway.serve(page.mount(router, authentication, authorization));
     host.cluster().ifPresent(HostCluster::start);
     namespaces.start();
   }

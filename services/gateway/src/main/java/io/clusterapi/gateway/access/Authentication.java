@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -26,7 +27,7 @@ import javax.net.ssl.SSLSession;
  * Identifies the user of a request, as Kubernetes does. It accepts client certificates (the common
  * name is the user, the organizations are the groups), tokens of the tokens file and of
  * ServiceAccounts, tokens of an OpenID Connect issuer, the identities of a host cluster, and the
- * sessions of the page.
+ * sessions of the page and the command line.
  */
 public final class Authentication {
   public static final String AUTHENTICATED = "system:authenticated";
@@ -40,6 +41,8 @@ public final class Authentication {
   private Optional<AccountTokens> accounts = Optional.empty();
   private Optional<HostUsers> host = Optional.empty();
   private Optional<SessionUsers> sessions = Optional.empty();
+  private Optional<LoginTokens> logins = Optional.empty();
+  private Consumer<User> issuerListener = user -> {};
 
   private Authentication(Supplier<Map<String, User>> byTokenHash) {
     this.byTokenHash = byTokenHash;
@@ -74,6 +77,18 @@ public final class Authentication {
   /** Accepts the sessions of the page too. */
   public Authentication withSessions(SessionUsers sessions) {
     this.sessions = Optional.of(sessions);
+    return this;
+  }
+
+  /** Accepts the tokens of {@code clusterctl login} too. */
+  public Authentication withLogins(LoginTokens logins) {
+    this.logins = Optional.of(logins);
+    return this;
+  }
+
+  /** Tells a listener of the user of each ID token that was checked. */
+  public Authentication withIssuerListener(Consumer<User> listener) {
+    this.issuerListener = listener;
     return this;
   }
 
@@ -176,10 +191,15 @@ public final class Authentication {
         .map(parts -> parts[1].strip());
   }
 
-  /** The user of the ID token that ends a sign-in at the issuer; fails with 401 or 503. */
-  public Future<User> findByIdToken(String token, String nonce) {
-    return vertx.executeBlocking(
-        () -> oidc.orElseThrow().check(token, hash(token), Optional.of(nonce)), false);
+  /**
+   * The user of an ID token; fails with 401 or 503.
+   *
+   * @param nonce the value that the token must have in this claim
+   */
+  public Future<User> findByIdToken(String token, Optional<String> nonce) {
+    return vertx
+        .executeBlocking(() -> oidc.orElseThrow().check(token, hash(token), nonce), false)
+        .onSuccess(issuerListener::accept);
   }
 
   /** 401, or 503 while the gateway has not read the host's settings yet. */
@@ -199,6 +219,9 @@ public final class Authentication {
     if (user != null) {
       return Future.succeededFuture(user);
     }
+    if (logins.isPresent() && token.startsWith(LoginTokens.PREFIX)) {
+      return logins.get().findUser(token);
+    }
     if (!OidcTokens.isJwt(token)) {
       return findByHostToken(token, hash, ApiFailure.unauthorized());
     }
@@ -213,7 +236,7 @@ public final class Authentication {
     return oidc.get()
         .findCached(hash)
         .map(Future::succeededFuture)
-        .orElseGet(() -> vertx.executeBlocking(() -> oidc.get().check(token, hash), false))
+        .orElseGet(() -> findByIdToken(token, Optional.empty()))
         .recover(refused -> findByHostToken(token, hash, refused));
   }
 

@@ -1,7 +1,9 @@
 package io.clusterapi.gateway.access;
 
 import java.net.URI;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 
 /**
@@ -10,6 +12,7 @@ import org.eclipse.microprofile.config.Config;
  *
  * @param issuer {@code capi.oidc.issuer}: the {@code iss} of every token
  * @param clientId {@code capi.oidc.client-id}: a value that every token must have in {@code aud}
+ * @param cliClientId {@code capi.oidc.cli-client-id}: another such value, for the command line
  * @param keysUrl {@code capi.oidc.jwks-url}: the address of the issuer's keys; empty to ask the
  *     issuer's discovery document
  * @param caFile {@code capi.oidc.ca-file}: PEM file of the authority of the issuer's certificate;
@@ -24,6 +27,7 @@ import org.eclipse.microprofile.config.Config;
 public record OidcSettings(
     String issuer,
     String clientId,
+    Optional<String> cliClientId,
     Optional<String> keysUrl,
     Optional<String> caFile,
     String usernameClaim,
@@ -56,12 +60,18 @@ public record OidcSettings(
                 new OidcSettings(
                     issuer,
                     readText(config, PREFIX + "client-id").orElse(""),
+                    readText(config, PREFIX + "cli-client-id"),
                     readText(config, PREFIX + "jwks-url"),
                     readText(config, PREFIX + "ca-file"),
                     readText(config, PREFIX + "username-claim").orElse("sub"),
                     prefix(readText(config, PREFIX + "username-prefix").orElse("oidc:")),
                     readText(config, PREFIX + "groups-claim").orElse("groups"),
                     prefix(readText(config, PREFIX + "groups-prefix").orElse("oidc:"))));
+  }
+
+  /** A token must be issued to one of these clients. */
+  List<String> audiences() {
+    return Stream.concat(Stream.of(clientId), cliClientId.stream()).distinct().toList();
   }
 
   private static Optional<String> readText(Config config, String key) {

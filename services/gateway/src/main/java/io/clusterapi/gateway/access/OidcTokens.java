@@ -5,6 +5,7 @@ import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.model.Mapper;
 import java.io.IOException;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jboss.logging.Logger;
 import org.jose4j.jwa.AlgorithmConstraints;
 import org.jose4j.jwk.HttpsJwks;
@@ -22,16 +24,19 @@ import org.jose4j.jwt.consumer.InvalidJwtException;
 import org.jose4j.jwt.consumer.JwtConsumer;
 import org.jose4j.jwt.consumer.JwtConsumerBuilder;
 import org.jose4j.keys.resolvers.HttpsJwksVerificationKeyResolver;
+import org.jose4j.lang.JoseException;
 
 /**
  * Checks the ID tokens of one OpenID Connect issuer: signature, issuer, audience and life time. A
- * valid token is cached until it expires.
+ * valid token and the issuer's keys are each cached for half a minute, so a key that the issuer has
+ * withdrawn stops working within a minute.
  */
 final class OidcTokens {
   private static final Logger LOG = Logger.getLogger(OidcTokens.class);
   private static final int MAX_CACHED_TOKENS = 1_000;
   private static final int CLOCK_SKEW_SECONDS = 30;
   private static final long KEYS_SURVIVE_AN_OUTAGE_SECONDS = 600;
+  private static final Duration RECHECK = Duration.ofSeconds(30);
   private static final int RETRY_AFTER_SECONDS = 5;
 
   /**
@@ -53,9 +58,11 @@ final class OidcTokens {
   private final OidcSettings settings;
   private final Clock clock;
   private final IssuerClient issuer;
+  private final AtomicReference<Instant> keysDueAt = new AtomicReference<>(Instant.MAX);
   private JwtConsumer consumer;
+  private volatile HttpsJwks keys;
 
-  private record Known(User user, Instant until) {}
+  private record Known(User user, Instant until, Instant checkedAt) {}
 
   private final Map<String, Known> known =
       new LinkedHashMap<>(64, 0.75f, true) {
@@ -89,7 +96,9 @@ final class OidcTokens {
         known.remove(hash);
         return Optional.empty();
       }
-      return Optional.of(found.user());
+      return found.checkedAt().plus(RECHECK).isAfter(clock.instant())
+          ? Optional.of(found.user())
+          : Optional.empty();
     }
   }
 
@@ -117,15 +126,16 @@ final class OidcTokens {
    */
   User check(String token, String hash, Optional<String> nonce) {
     try {
+      refreshKeys();
       JwtClaims claims = consumer().processToClaims(token);
       if (nonce.isPresent() && !nonce.get().equals(claims.getClaimValueAsString("nonce"))) {
-        throw ApiFailure.unauthorized();
+        throw TokenRejections.reject("the token belongs to another sign-in (claim nonce)");
       }
       User user = readUser(claims);
       Instant until =
           Instant.ofEpochSecond(claims.getExpirationTime().getValue() + CLOCK_SKEW_SECONDS);
       synchronized (known) {
-        known.put(hash, new Known(user, until));
+        known.put(hash, new Known(user, until, clock.instant()));
       }
       return user;
     } catch (InvalidJwtException e) {
@@ -134,18 +144,30 @@ final class OidcTokens {
       }
       // Not the library's message: it quotes the token's claims, which identify a person.
       LOG.debugf("an OIDC token was refused: error codes %s", codes(e));
-      throw Authentication.refuseForeignToken();
+      throw TokenRejections.explain(e, settings);
     } catch (MalformedClaimException e) {
-      throw ApiFailure.unauthorized();
+      throw TokenRejections.reject("a claim of the token has the wrong type");
     } catch (IOException e) {
       throw reportMissingKeys(e);
     }
   }
 
+  /** One caller reads the keys again. The others, and all during an outage, use the known keys. */
+  private void refreshKeys() {
+    Instant due = keysDueAt.get();
+    if (!due.isAfter(clock.instant())
+        && keysDueAt.compareAndSet(due, clock.instant().plus(RECHECK))) {
+      try {
+        keys.refresh();
+      } catch (IOException | JoseException e) {
+        LOG.debugf("the keys of %s cannot be read: %s", settings.issuer(), rootMessage(e));
+      }
+    }
+  }
+
   private synchronized JwtConsumer consumer() throws IOException {
     if (consumer == null) {
-      HttpsJwks keys =
-          new HttpsJwks(settings.keysUrl().isPresent() ? settings.keysUrl().get() : discover());
+      keys = new HttpsJwks(settings.keysUrl().isPresent() ? settings.keysUrl().get() : discover());
       keys.setSimpleHttpGet(issuer);
       keys.setRetainCacheOnErrorDuration(KEYS_SURVIVE_AN_OUTAGE_SECONDS);
       consumer =
@@ -153,10 +175,11 @@ final class OidcTokens {
               .setVerificationKeyResolver(new HttpsJwksVerificationKeyResolver(keys))
               .setJwsAlgorithmConstraints(ALGORITHMS)
               .setExpectedIssuer(settings.issuer())
-              .setExpectedAudience(settings.clientId())
+              .setExpectedAudience(settings.audiences().toArray(String[]::new))
               .setRequireExpirationTime()
               .setAllowedClockSkewInSeconds(CLOCK_SKEW_SECONDS)
               .build();
+      keysDueAt.set(clock.instant().plus(RECHECK));
     }
     return consumer;
   }
@@ -183,13 +206,15 @@ final class OidcTokens {
       LOG.warnf(
           "a valid OIDC token has no claim %s (capi.oidc.username-claim)",
           settings.usernameClaim());
-      throw ApiFailure.unauthorized();
+      throw TokenRejections.reject(
+          "the token has no claim %s (capi.oidc.username-claim)"
+              .formatted(settings.usernameClaim()));
     }
     // As in Kubernetes, an unverified address is refused. Some issuers send the flag as text.
     if (settings.usernameClaim().equals("email")
         && claims.hasClaim("email_verified")
         && !"true".equals(String.valueOf(claims.getClaimValue("email_verified")))) {
-      throw ApiFailure.unauthorized();
+      throw TokenRejections.reject("the issuer has not verified the token's email address");
     }
     List<String> groups = new ArrayList<>();
     Object claim = claims.getClaimValue(settings.groupsClaim());
@@ -201,7 +226,8 @@ final class OidcTokens {
     groups.add(Authentication.AUTHENTICATED);
     String subject = claims.getSubject();
     return new User(
-        settings.usernamePrefix() + name, subject == null ? "" : subject, List.copyOf(groups));
+            settings.usernamePrefix() + name, subject == null ? "" : subject, List.copyOf(groups))
+        .with(Profile.of(claims.getClaimsMap()));
   }
 
   private ApiFailure reportMissingKeys(Exception e) {

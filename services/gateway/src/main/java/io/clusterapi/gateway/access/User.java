@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param extra further attributes, from the host cluster or from an impersonator
  * @param impersonator the user who acts as this user
  * @param origin the system that authenticated the user, and decides on the user's rights
+ * @param profile how the user is shown to people
  */
 public record User(
     String name,
@@ -18,7 +19,8 @@ public record User(
     List<String> groups,
     Map<String, List<String>> extra,
     Optional<User> impersonator,
-    Origin origin) {
+    Origin origin,
+    Profile profile) {
   /** Members may do everything, if the gateway itself authenticated them. */
   public static final String ADMINS = "capi:admins";
 
@@ -35,6 +37,16 @@ public record User(
     AGGREGATOR
   }
 
+  public User(
+      String name,
+      String uid,
+      List<String> groups,
+      Map<String, List<String>> extra,
+      Optional<User> impersonator,
+      Origin origin) {
+    this(name, uid, groups, extra, impersonator, origin, Profile.NONE);
+  }
+
   public User(String name, String uid, List<String> groups) {
     this(name, uid, groups, Map.of(), Optional.empty(), Origin.GATEWAY);
   }
@@ -48,6 +60,10 @@ public record User(
             "system:serviceaccounts",
             "system:serviceaccounts:" + namespace,
             Authentication.AUTHENTICATED));
+  }
+
+  public User with(Profile shown) {
+    return new User(name, uid, groups, extra, impersonator, origin, shown);
   }
 
   /** Whether the host's RBAC decides on the user's rights. */

@@ -3,9 +3,11 @@ package io.clusterapi.gateway.page;
 import io.clusterapi.gateway.access.Authentication;
 import io.clusterapi.gateway.access.Authorization;
 import io.clusterapi.gateway.access.OidcSettings;
+import io.clusterapi.gateway.api.Endpoint;
 import io.clusterapi.gateway.messaging.AuditTrail;
 import io.clusterapi.gateway.namespace.KnownNamespaces;
-import io.clusterapi.gateway.page.session.SignIn;
+import io.clusterapi.gateway.page.session.CommandLineSettings;
+import io.clusterapi.gateway.page.session.SessionRoutes;
 import io.clusterapi.gateway.page.session.SignInSettings;
 import io.clusterapi.gateway.page.session.VisibleNamespaces;
 import io.clusterapi.gateway.routing.OwnerClient;
@@ -45,7 +47,12 @@ public class PageRoutes {
       @ConfigProperty(name = "capi.page.session-life", defaultValue = "8H") Duration sessionLife,
       @ConfigProperty(name = "capi.oidc.scopes", defaultValue = "openid email profile")
           String scopes,
-      @ConfigProperty(name = "capi.oidc.client-secret-file") Optional<String> clientSecretFile) {
+      @ConfigProperty(name = "capi.oidc.client-secret-file") Optional<String> clientSecretFile,
+      @ConfigProperty(name = "capi.oidc.cli-scopes") Optional<String> cliScopes,
+      @ConfigProperty(name = "capi.oidc.cli-session-life", defaultValue = "168H") Duration cliLife,
+      @ConfigProperty(name = "capi.external-ca-file") Optional<String> externalCa,
+      @ConfigProperty(name = "capi.gateway.tls.certificate") Optional<String> certificate,
+      @ConfigProperty(name = "capi.gateway.client-ca") Optional<String> ownCa) {
     this.vertx = vertx;
     this.client = connections.client();
     this.namespaces = namespaces;
@@ -59,25 +66,35 @@ public class PageRoutes {
             sessionLife,
             OidcSettings.read(config),
             scopes,
-            clientSecretFile.map(Path::of));
+            clientSecretFile.map(Path::of),
+            new CommandLineSettings(
+                cliScopes,
+                cliLife,
+                externalCa.map(Path::of),
+                certificate.map(Path::of),
+                ownCa.map(Path::of)));
   }
 
-  /** Also makes the API accept the page's sessions. Does nothing if the page is turned off. */
-  public void mount(Router router, Authentication authentication, Authorization authorization) {
-    if (!enabled) {
-      return;
-    }
-    SignIn signIn =
-        new SignIn(
+  /**
+   * Also makes the API accept sessions. The command line's login works without the page.
+   *
+   * @return the endpoint that lists and revokes a user's sessions
+   */
+  public Endpoint mount(Router router, Authentication authentication, Authorization authorization) {
+    SessionRoutes sessions =
+        new SessionRoutes(
             vertx,
             settings,
             authentication,
             new VisibleNamespaces(authorization, namespaces::names),
-            request -> client.call(Owner.CLUSTER, "tickets", request),
+            (name, request) -> client.call(Owner.CLUSTER, name, request),
             audit,
             Clock.systemUTC());
-    authentication.withSessions(signIn.users());
-    signIn.mount(router);
-    new PageFiles(vertx, folder).mount(router);
+    sessions.mountCommandLine(router);
+    if (enabled) {
+      sessions.mountPage(router);
+      new PageFiles(vertx, folder).mount(router);
+    }
+    return sessions.administration(authorization);
   }
 }

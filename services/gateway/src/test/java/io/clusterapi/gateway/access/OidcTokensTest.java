@@ -8,10 +8,12 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.clusterapi.http.outbound.HttpClients;
 import io.clusterapi.http.outbound.Proxy;
 import io.clusterapi.http.protocol.ApiFailure;
+import io.clusterapi.planning.ManualClock;
 import io.vertx.core.Vertx;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +22,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.jose4j.jws.JsonWebSignature;
 import org.jose4j.jwt.JwtClaims;
+import org.jose4j.jwt.NumericDate;
 import org.jose4j.keys.HmacKey;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -106,6 +109,7 @@ class OidcTokensTest {
             new OidcSettings(
                 settings.issuer(),
                 settings.clientId(),
+                settings.cliClientId(),
                 settings.keysUrl(),
                 settings.caFile(),
                 "email",
@@ -169,6 +173,87 @@ class OidcTokensTest {
   }
 
   @Test
+  void aRejectedTokenGetsItsCause() throws Exception {
+    assertThat(causeOf(claims -> claims.setExpirationTime(NumericDate.fromSeconds(1_000_000_000))))
+        .contains("expired at 2001-09-09T01:46:40Z");
+    assertThat(causeOf(claims -> claims.setAudience("other")))
+        .contains("another client", "must contain capi");
+    assertThat(
+            causeOf(
+                claims -> {
+                  claims.setAudience("account");
+                  claims.setClaim("typ", "Bearer");
+                }))
+        .contains("is an access token; send an ID token");
+    assertThat(causeOf(claims -> claims.setIssuer("https://else.where")))
+        .contains("not from an issuer");
+    assertThat(causeOf(claims -> claims.setNotBeforeMinutesInThePast(-5))).contains("clocks");
+    assertThat(causeOf(claims -> claims.unsetClaim("exp"))).contains("no expiry time");
+    assertThat(causeOf(claims -> claims.unsetClaim("sub"))).contains("no claim sub");
+    assertThat(rejectionOf(TestIssuer.sign(issuer.claims(), TestIssuer.key("first"))))
+        .hasMessageContaining("signature is invalid");
+    assertThat(rejectionOf(TestIssuer.sign(issuer.claims(), TestIssuer.key("unknown"))))
+        .hasMessageContaining("a key that its issuer does not publish");
+  }
+
+  @Test
+  void aKeyThatTheIssuerHasWithdrawnStopsWorkingAlsoForACachedToken() throws Exception {
+    ManualClock clock = new ManualClock(Instant.now());
+    tokens = tokens(issuer.settings(), clock);
+    String token = issuer.sign(issuer.claims());
+    tokens.check(token, "hash");
+
+    issuer.rotate();
+    clock.advance(Duration.ofSeconds(30));
+
+    assertThat(tokens.findCached("hash")).isEmpty();
+    // The library's own pause of 300 ms between two fetches follows the real clock.
+    await()
+        .untilAsserted(
+            () -> {
+              clock.advance(Duration.ofSeconds(30));
+              assertThat(rejectionOf(token)).hasMessageContaining("does not publish");
+            });
+  }
+
+  @Test
+  void knownKeysOutlastAnOutageOfTheIssuer() throws Exception {
+    ManualClock clock = new ManualClock(Instant.now());
+    tokens = tokens(issuer.settings(), clock);
+    String token = issuer.sign(issuer.claims());
+    User user = tokens.check(token, "hash");
+
+    issuer.close();
+    clock.advance(Duration.ofMinutes(2));
+
+    assertThat(tokens.check(token, "hash")).isEqualTo(user);
+  }
+
+  @Test
+  void aTokenOfTheCommandLinesClientIsAcceptedOnlyIfThatIsConfigured() throws Exception {
+    JwtClaims claims = issuer.claims();
+    claims.setAudience(TestIssuer.CLI_CLIENT);
+    assertThat(codeOf(issuer.sign(claims))).isEqualTo(401);
+
+    tokens = tokens(issuer.settings(Optional.of(TestIssuer.CLI_CLIENT)), Clock.systemUTC());
+
+    assertThat(tokens.check(issuer.sign(claims), "1"))
+        .isEqualTo(tokens.check(issuer.sign(issuer.claims()), "2"));
+  }
+
+  @Test
+  void aPersonIsShownByVerifiedEmailOrElseByNameOnOneLine() {
+    assertThat(Profile.of(Map.of("email", "o@example.com", "name", "Olga")).displayName())
+        .isEqualTo("o@example.com");
+    assertThat(
+            Profile.of(Map.of("email", "o@example.com", "email_verified", false, "name", "O\n\0a")))
+        .isEqualTo(new Profile("O a", "o@example.com"));
+    assertThat(Profile.of(Map.of("preferred_username", "x".repeat(999))).displayName())
+        .hasSize(128);
+    assertThat(Profile.of(Map.of("name", List.of()))).isEqualTo(Profile.NONE);
+  }
+
+  @Test
   void aCheckedTokenIsKnownUntilItExpires() throws Exception {
     assertThat(tokens.findCached("hash")).isEmpty();
     User user = tokens.check(issuer.sign(issuer.claims()), "hash");
@@ -203,7 +288,15 @@ class OidcTokensTest {
 
   private static OidcSettings settings(String issuer, String client) {
     return new OidcSettings(
-        issuer, client, Optional.empty(), Optional.empty(), "sub", "", "groups", "");
+        issuer,
+        client,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        "sub",
+        "",
+        "groups",
+        "");
   }
 
   private void refused(Consumer<JwtClaims> change) throws Exception {
@@ -212,7 +305,17 @@ class OidcTokensTest {
     assertThat(codeOf(issuer.sign(claims))).as(claims.toJson()).isEqualTo(401);
   }
 
+  private String causeOf(Consumer<JwtClaims> change) throws Exception {
+    JwtClaims claims = issuer.claims();
+    change.accept(claims);
+    return rejectionOf(issuer.sign(claims)).getMessage();
+  }
+
   private int codeOf(String token) {
-    return catchThrowableOfType(ApiFailure.class, () -> tokens.check(token, "hash")).code();
+    return rejectionOf(token).code();
+  }
+
+  private ApiFailure rejectionOf(String token) {
+    return catchThrowableOfType(ApiFailure.class, () -> tokens.check(token, "hash"));
   }
 }

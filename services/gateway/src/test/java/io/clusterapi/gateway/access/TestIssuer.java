@@ -1,18 +1,23 @@
 package io.clusterapi.gateway.access;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.clusterapi.model.Mapper;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.jose4j.base64url.Base64;
 import org.jose4j.base64url.Base64Url;
 import org.jose4j.jwk.EcJwkGenerator;
@@ -27,6 +32,8 @@ import org.jose4j.lang.JoseException;
 /** An OpenID Connect issuer on a free loopback port, with a key made when it starts. */
 public final class TestIssuer implements AutoCloseable {
   public static final String CLIENT_SECRET = "a secret: of the client";
+  public static final String CLI_CLIENT = "capi-cli";
+  public static final String REFRESH_PREFIX = "refresh-token-";
 
   private final HttpServer server;
 
@@ -35,6 +42,28 @@ public final class TestIssuer implements AutoCloseable {
 
   private volatile PublicJsonWebKey key;
   public final AtomicInteger keysFetched = new AtomicInteger();
+
+  /** The client of each refresh token that is not used yet. Each works once. */
+  private final Map<String, String> refreshTokens = new ConcurrentHashMap<>();
+
+  private final Map<String, Map<String, String>> devices = new ConcurrentHashMap<>();
+  public final AtomicInteger refreshes = new AtomicInteger();
+  public final AtomicInteger reusedRefreshTokens = new AtomicInteger();
+  public volatile Behavior behavior = new Behavior();
+
+  /** What a test can change. */
+  public static final class Behavior {
+    public volatile boolean givesRefreshTokens;
+    public volatile boolean renewsIdTokens = true;
+    public volatile boolean deviceApproved;
+    public volatile Consumer<JwtClaims> claims = any -> {};
+    public volatile Runnable beforeRefresh = () -> {};
+
+    /** If not 200, each refresh gets this status and {@link #refreshError}. */
+    public volatile int refreshStatus = 200;
+
+    public volatile String refreshError = "";
+  }
 
   public TestIssuer() throws IOException, JoseException {
     key = key("first");
@@ -46,10 +75,13 @@ public final class TestIssuer implements AutoCloseable {
                 exchange,
                 """
                 {"issuer": "URL", "jwks_uri": "URL/keys",
-                 "authorization_endpoint": "URL/authorize", "token_endpoint": "URL/token"}
+                 "authorization_endpoint": "URL/authorize", "token_endpoint": "URL/token",
+                 "device_authorization_endpoint": "URL/device", "op_policy_uri": 7,
+                 "scopes_supported": ["openid", "offline_access"]}
                 """
                     .replace("URL", url())));
-    server.createContext("/token", this::exchangeCode);
+    server.createContext("/token", this::grant);
+    server.createContext("/device", this::authorizeDevice);
     server.createContext(
         "/keys",
         exchange -> {
@@ -72,38 +104,103 @@ public final class TestIssuer implements AutoCloseable {
     return "%s?code=%s&state=%s".formatted(request.get("redirect_uri"), code, request.get("state"));
   }
 
-  private void exchangeCode(HttpExchange exchange) throws IOException {
-    Map<String, String> form =
-        parseForm(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+  private void authorizeDevice(HttpExchange exchange) throws IOException {
+    String code = UUID.randomUUID().toString();
+    devices.put(code, readForm(exchange));
+    answer(
+        exchange,
+        """
+        {"device_code": "%s", "user_code": "ABCD-EFGH", "verification_uri": "%s/verify", "expires_in": 600}
+        """
+            .formatted(code, url()));
+  }
+
+  private void grant(HttpExchange exchange) throws IOException {
+    Map<String, String> form = readForm(exchange);
+    String basic = exchange.getRequestHeaders().getFirst("Authorization");
     // Like Okta, it takes the client's credentials from one place only.
-    if (exchange.getRequestHeaders().containsKey("Authorization")
-        && (form.containsKey("client_id") || form.containsKey("client_secret"))) {
-      answer(exchange, 400, "{\"error\":\"invalid_request\"}");
+    if (basic != null && (form.containsKey("client_id") || form.containsKey("client_secret"))) {
+      refuse(exchange, "invalid_request");
       return;
     }
-    Map<String, String> request = codes.remove(form.get("code"));
-    String client =
-        Base64.encode("capi:a%20secret%3A%20of%20the%20client".getBytes(StandardCharsets.UTF_8));
+    String pair = "capi:" + URLEncoder.encode(CLIENT_SECRET, StandardCharsets.UTF_8);
+    if (!("Basic " + Base64.encode(pair.getBytes(StandardCharsets.UTF_8))).equals(basic)
+        && !CLI_CLIENT.equals(form.get("client_id"))) {
+      refuse(exchange, "invalid_client");
+      return;
+    }
+    String client = basic == null ? CLI_CLIENT : "capi";
+    switch (form.get("grant_type")) {
+      case "authorization_code" -> redeem(exchange, client, form, codes.remove(form.get("code")));
+      case "refresh_token" -> refresh(exchange, client, form.get("refresh_token"));
+      default -> {
+        if (behavior.deviceApproved) {
+          redeem(exchange, client, form, devices.remove(form.get("device_code")));
+        } else {
+          refuse(exchange, "authorization_pending");
+        }
+      }
+    }
+  }
+
+  private void redeem(
+      HttpExchange exchange, String client, Map<String, String> form, Map<String, String> request)
+      throws IOException {
     String challenge =
         Base64Url.encode(
             HashUtil.getMessageDigest("SHA-256")
                 .digest(form.get("code_verifier").getBytes(StandardCharsets.UTF_8)));
     if (request == null
-        || !("Basic " + client).equals(exchange.getRequestHeaders().getFirst("Authorization"))
-        || !"authorization_code".equals(form.get("grant_type"))
-        || !request.get("redirect_uri").equals(form.get("redirect_uri"))
+        || !client.equals(request.get("client_id"))
+        || !Objects.equals(request.get("redirect_uri"), form.get("redirect_uri"))
         || !"S256".equals(request.get("code_challenge_method"))
         || !challenge.equals(request.get("code_challenge"))) {
-      answer(exchange, 400, "{\"error\":\"invalid_grant\"}");
-      return;
+      refuse(exchange, "invalid_grant");
+    } else {
+      issue(exchange, client, request.get("nonce"), true);
+    }
+  }
+
+  private void refresh(HttpExchange exchange, String client, String token) throws IOException {
+    refreshes.incrementAndGet();
+    behavior.beforeRefresh.run();
+    if (behavior.refreshStatus != 200) {
+      answer(
+          exchange, behavior.refreshStatus, "{\"error\":\"%s\"}".formatted(behavior.refreshError));
+    } else if (refreshTokens.remove(token, client)) {
+      issue(exchange, client, null, behavior.renewsIdTokens);
+    } else {
+      reusedRefreshTokens.incrementAndGet();
+      refuse(exchange, "invalid_grant");
+    }
+  }
+
+  private void issue(HttpExchange exchange, String client, String nonce, boolean withIdToken)
+      throws IOException {
+    ObjectNode tokens =
+        Mapper.json().createObjectNode().put("access_token", "unused").put("token_type", "Bearer");
+    if (behavior.givesRefreshTokens) {
+      String token = REFRESH_PREFIX + UUID.randomUUID();
+      refreshTokens.put(token, client);
+      tokens.put("refresh_token", token);
     }
     JwtClaims claims = claims();
-    claims.setStringClaim("nonce", request.get("nonce"));
+    claims.setAudience(client);
+    claims.setStringClaim("nonce", nonce);
+    behavior.claims.accept(claims);
     try {
-      answer(exchange, "{\"id_token\":\"%s\"}".formatted(sign(claims)));
+      answer(exchange, (withIdToken ? tokens.put("id_token", sign(claims)) : tokens).toString());
     } catch (JoseException e) {
       throw new IOException(e);
     }
+  }
+
+  private static void refuse(HttpExchange exchange, String error) throws IOException {
+    answer(exchange, 400, "{\"error\":\"%s\"}".formatted(error));
+  }
+
+  private static Map<String, String> readForm(HttpExchange exchange) throws IOException {
+    return parseForm(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
   }
 
   private static Map<String, String> parseForm(String text) {
@@ -121,8 +218,20 @@ public final class TestIssuer implements AutoCloseable {
 
   /** Settings that accept this issuer's tokens for {@code capi}. */
   public OidcSettings settings() {
+    return settings(Optional.empty());
+  }
+
+  public OidcSettings settings(Optional<String> cliClient) {
     return new OidcSettings(
-        url(), "capi", Optional.empty(), Optional.empty(), "sub", "oidc:", "groups", "oidc:");
+        url(),
+        "capi",
+        cliClient,
+        Optional.empty(),
+        Optional.empty(),
+        "sub",
+        "oidc:",
+        "groups",
+        "oidc:");
   }
 
   /** Claims that are accepted. */

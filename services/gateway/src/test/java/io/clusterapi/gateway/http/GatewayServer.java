@@ -21,7 +21,7 @@ import io.clusterapi.gateway.host.HostCluster;
 import io.clusterapi.gateway.installation.InstallationReader;
 import io.clusterapi.gateway.namespace.KnownNamespaces;
 import io.clusterapi.gateway.namespace.NamespaceSource;
-import io.clusterapi.gateway.page.session.SignIn;
+import io.clusterapi.gateway.page.session.SessionRoutes;
 import io.clusterapi.gateway.page.session.SignInSettings;
 import io.clusterapi.gateway.page.session.VisibleNamespaces;
 import io.clusterapi.gateway.plan.ClusterWaits;
@@ -80,7 +80,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /** A gateway with TLS on a free loopback port, and services over in-memory stores behind it. */
 final class GatewayServer implements AutoCloseable {
@@ -326,15 +325,14 @@ final class GatewayServer implements AutoCloseable {
     audited.add(user.name() + " " + right.verb() + " " + right.resource() + " " + code);
   }
 
-  /**
-   * @param table stands for the table of tickets in cluster-svc
-   */
-  void mountSignIn(
-      SignInSettings settings, Function<ObjectNode, Future<ObjectNode>> table, Clock clock) {
+  void mountSignIn(SignInSettings settings, InMemoryTickets table, Clock clock) {
     VisibleNamespaces visible = new VisibleNamespaces(authorization, namespaces::names);
-    SignIn signIn = new SignIn(vertx, settings, authentication, visible, table, this::audit, clock);
-    authentication.withSessions(signIn.users());
-    signIn.mount(router);
+    SessionRoutes sessions =
+        new SessionRoutes(
+            vertx, settings, authentication, visible, table::call, this::audit, clock);
+    sessions.mountPage(router);
+    sessions.mountCommandLine(router);
+    gateway.serve(sessions.administration(authorization));
   }
 
   /** Waits until the gateway has read the settings of its host. */

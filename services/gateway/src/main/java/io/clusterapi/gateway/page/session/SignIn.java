@@ -1,71 +1,42 @@
 package io.clusterapi.gateway.page.session;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.clusterapi.gateway.page.session.AuthRoutes.describe;
+import static io.clusterapi.gateway.page.session.AuthRoutes.newObject;
+import static io.clusterapi.gateway.page.session.AuthRoutes.route;
+
 import io.clusterapi.gateway.access.AccessLog;
 import io.clusterapi.gateway.access.Authentication;
-import io.clusterapi.gateway.access.Right;
-import io.clusterapi.gateway.access.SameOrigin;
 import io.clusterapi.gateway.access.SessionUsers;
 import io.clusterapi.gateway.access.User;
 import io.clusterapi.gateway.api.Answer;
-import io.clusterapi.gateway.api.Failures;
 import io.clusterapi.http.protocol.ApiFailure;
-import io.clusterapi.http.protocol.Bodies;
 import io.clusterapi.http.protocol.RequestBody;
-import io.clusterapi.model.Mapper;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.Router;
-import java.time.Clock;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
-/** The routes under {@code /auth/}: links, sessions and the way through an identity provider. */
-public final class SignIn {
+/**
+ * The web UI's routes under {@code /auth/}: links, sessions and the way through an identity
+ * provider.
+ */
+record SignIn(
+    SignInSettings settings,
+    Authentication authentication,
+    VisibleNamespaces namespaces,
+    AccessLog accessLog,
+    Tickets links,
+    Sessions sessions,
+    Optional<CodeFlow> codeFlow) {
   private static final Duration LINK_LIFE = Duration.ofMinutes(10);
-  private static final int MAX_BODY = 64 << 10;
   private static final String SESSION = "/auth/session";
   private static final String CALLBACK = "/auth/oidc/callback";
 
-  private final SignInSettings settings;
-  private final Authentication authentication;
-  private final VisibleNamespaces namespaces;
-  private final AccessLog accessLog;
-  private final Tickets links;
-  private final Sessions sessions;
-  private final Optional<CodeFlow> codeFlow;
-
-  /**
-   * @param table calls the table of tickets in cluster-svc
-   */
-  public SignIn(
-      Vertx vertx,
-      SignInSettings settings,
-      Authentication authentication,
-      VisibleNamespaces namespaces,
-      Function<ObjectNode, Future<ObjectNode>> table,
-      AccessLog accessLog,
-      Clock clock) {
-    this.settings = settings;
-    this.authentication = authentication;
-    this.namespaces = namespaces;
-    this.accessLog = accessLog;
-    this.links = new Tickets("link", LINK_LIFE, table, clock);
-    this.sessions = new Sessions(table, authentication, settings.sessionLife(), clock);
-    this.codeFlow = settings.issuer().map(issuer -> new CodeFlow(vertx, settings, authentication));
-  }
-
-  public SessionUsers users() {
-    return sessions;
-  }
-
-  public void mount(Router router) {
+  void mount(Router router) {
     route(router, HttpMethod.GET, "/auth/methods", request -> listMethods());
     route(router, HttpMethod.POST, "/auth/links", this::createLink);
     route(router, HttpMethod.POST, SESSION, this::signIn);
@@ -77,7 +48,8 @@ public final class SignIn {
               router,
               HttpMethod.GET,
               "/auth/oidc/start",
-              request -> redirect(request, flow.start(request, pageUrl(request) + CALLBACK)));
+              request ->
+                  redirect(request, flow.start(request, settings.urlFor(request) + CALLBACK)));
           route(router, HttpMethod.GET, CALLBACK, request -> finishFlow(request, flow));
         });
   }
@@ -100,16 +72,17 @@ public final class SignIn {
     }
     Secret secret = Secret.random();
     String token = Authentication.readBearerToken(request).orElse("");
-    return RequestBody.read(request, MAX_BODY)
+    return RequestBody.read(request, AuthRoutes.MAX_BODY)
         .compose(ignored -> authentication.authenticate(request))
-        .compose(user -> links.issue(secret, user, token))
+        .compose(user -> links.issue(secret, user, token, Optional.empty(), LINK_LIFE))
+        .map(Tickets.Row::ticket)
         .map(
             link -> {
               audit(link.user(), "create", "links", 201);
               return new Answer(
                   201,
                   newObject()
-                      .put("url", pageUrl(request) + pathOf(secret))
+                      .put("url", settings.urlFor(request) + pathOf(secret))
                       .put("expires", link.expires().toString()));
             });
   }
@@ -119,14 +92,13 @@ public final class SignIn {
     Secret secret = Secret.random();
     return redirect(
         request,
-        flow.finish(request, pageUrl(request) + CALLBACK)
-            .compose(user -> links.issue(secret, user, ""))
+        flow.finish(request, settings.urlFor(request) + CALLBACK)
+            .compose(known -> links.issue(secret, known.user(), "", known.renewal(), LINK_LIFE))
             .map(pathOf(secret)));
   }
 
   private Future<Answer> signIn(HttpServerRequest request) {
-    return RequestBody.read(request, MAX_BODY)
-        .map(Bodies::json)
+    return AuthRoutes.readJson(request)
         .compose(
             body -> {
               if (body.has("link") == body.has("token")) {
@@ -151,7 +123,7 @@ public final class SignIn {
                             "This link was already used, or has expired. ./capi page"
                                 + " prints a new link.")))
         .compose(sessions::checkToken)
-        .compose(link -> startSession(request, link.user(), link.token()));
+        .compose(link -> startSession(request, link.user(), link.token(), link.renewal()));
   }
 
   private Future<Answer> useToken(HttpServerRequest request, String token) {
@@ -163,19 +135,27 @@ public final class SignIn {
             failure ->
                 Future.failedFuture(
                     failure instanceof ApiFailure refused && refused.code() == 401
-                        ? ApiFailure.of(
-                            401, "Unauthorized", "This token is invalid, or has expired.")
+                        ? explainRejection(token, refused)
                         : failure))
-        .compose(known -> startSession(request, known, token));
+        .compose(known -> startSession(request, known, token, Optional.empty()));
   }
 
-  private Future<Answer> startSession(HttpServerRequest request, User user, String token) {
+  /** Only a JWT has a cause: the gateway knows nothing about another token that it rejects. */
+  private static ApiFailure explainRejection(String token, ApiFailure refused) {
+    return IssuerSignIn.reject(
+        token.contains(".")
+            ? "This token was rejected: " + refused.getMessage() + "."
+            : "This token is invalid, or has expired.");
+  }
+
+  private Future<Answer> startSession(
+      HttpServerRequest request, User user, String token, Optional<Renewal> renewal) {
     return namespaces
         .find(user)
         .compose(
             visible ->
                 sessions
-                    .start(request, user, token)
+                    .start(request, user, token, renewal)
                     .map(
                         started -> {
                           audit(user, "create", "sessions", 201);
@@ -205,20 +185,8 @@ public final class SignIn {
             });
   }
 
-  private static ObjectNode describe(Ticket session, Optional<List<String>> namespaces) {
-    ObjectNode answer = newObject().put("user", session.user().name());
-    session.user().groups().forEach(answer.putArray("groups")::add);
-    answer.put("expires", session.expires().toString()).put("allNamespaces", namespaces.isEmpty());
-    namespaces.orElse(List.of()).forEach(answer.putArray("namespaces")::add);
-    return answer;
-  }
-
   private void audit(User user, String verb, String resource, int code) {
-    accessLog.record(user, new Right(verb, "auth.cluster.x-k8s.io", resource, "", "", ""), code);
-  }
-
-  private String pageUrl(HttpServerRequest request) {
-    return settings.url().orElseGet(() -> SameOrigin.originOf(request));
+    AuthRoutes.audit(accessLog, user, verb, resource, code);
   }
 
   /** Browsers send no fragment, so the secret reaches no log of a proxy. */
@@ -232,8 +200,7 @@ public final class SignIn {
         .recover(
             failure ->
                 failure instanceof ApiFailure refused
-                    ? Future.succeededFuture(
-                        "/#signin-error=" + CodeFlow.encode(refused.getMessage()))
+                    ? Future.succeededFuture("/#signin-error=" + encode(refused.getMessage()))
                     : Future.failedFuture(failure))
         .map(
             address -> {
@@ -242,48 +209,7 @@ public final class SignIn {
             });
   }
 
-  private static void route(
-      Router router,
-      HttpMethod method,
-      String path,
-      Function<HttpServerRequest, Future<Answer>> handler) {
-    router
-        .route(method, path)
-        .handler(
-            context -> {
-              HttpServerRequest request = context.request();
-              Future.succeededFuture()
-                  .compose(
-                      now -> {
-                        SameOrigin.check(request);
-                        return handler.apply(request);
-                      })
-                  .onSuccess(answer -> send(request, answer))
-                  .onFailure(failure -> Failures.answer(request, failure));
-            });
-  }
-
-  private static void send(HttpServerRequest request, Answer answer) {
-    if (!request.isEnded()) {
-      request.resume();
-    }
-    HttpServerResponse response =
-        request
-            .response()
-            .setStatusCode(answer.code())
-            .putHeader("Cache-Control", "no-store")
-            .putHeader("Referrer-Policy", "no-referrer")
-            .putHeader("X-Content-Type-Options", "nosniff");
-    if (answer.body().isEmpty()) {
-      response.end();
-    } else {
-      response
-          .putHeader("Content-Type", "application/json")
-          .end(Buffer.buffer(Mapper.toBytes(answer.body())));
-    }
-  }
-
-  private static ObjectNode newObject() {
-    return Mapper.json().createObjectNode();
+  private static String encode(String text) {
+    return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
   }
 }

@@ -1,6 +1,8 @@
 package io.clusterapi.gateway.page.session;
 
 import io.clusterapi.gateway.access.OidcSettings;
+import io.clusterapi.gateway.access.SameOrigin;
+import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +22,8 @@ public record SignInSettings(
     Duration sessionLife,
     Optional<OidcSettings> issuer,
     String scopes,
-    Optional<Path> clientSecretFile) {
+    Optional<Path> clientSecretFile,
+    CommandLineSettings commandLine) {
 
   /**
    * @throws IllegalStateException with the key that is wrong
@@ -44,12 +47,32 @@ public record SignInSettings(
     return url;
   }
 
-  /** Reads the file each time, since the secret may be renewed. Blocks. */
-  Optional<String> readClientSecret() {
-    return clientSecretFile.map(SignInSettings::readSecret);
+  /** The management plane's address for people. */
+  String urlFor(HttpServerRequest request) {
+    return url.orElseGet(() -> SameOrigin.originOf(request));
   }
 
-  private static String readSecret(Path file) {
+  OidcClient pageClient(OidcSettings oidc) {
+    return new OidcClient(
+        oidc.clientId(),
+        clientSecretFile,
+        scopes,
+        false,
+        "capi.oidc.client-id, .client-secret-file and .scopes");
+  }
+
+  /** A separate client is public. Without one, the command line uses the web UI's client. */
+  OidcClient commandLineClient(OidcSettings oidc) {
+    String id = oidc.cliClientId().orElse(oidc.clientId());
+    return new OidcClient(
+        id,
+        clientSecretFile.filter(file -> id.equals(oidc.clientId())),
+        commandLine.scopes().orElse(scopes),
+        commandLine.scopes().isEmpty(),
+        "capi.oidc.cli-client-id and .cli-scopes");
+  }
+
+  static String readSecret(Path file) {
     try {
       return Files.readString(file).strip();
     } catch (IOException e) {

@@ -1,5 +1,6 @@
 package io.clusterapi.gateway.page.session;
 
+import io.clusterapi.gateway.access.Profile;
 import io.clusterapi.gateway.access.User;
 import io.clusterapi.model.Mapper;
 import java.io.IOException;
@@ -20,8 +21,10 @@ import org.jose4j.lang.JoseException;
  *
  * @param token the bearer token that identified the user; empty if none did. Each request checks it
  *     again, so that a session does not outlive it.
+ * @param renewal present if the issuer gave a refresh token
  */
-record Ticket(User user, String token, Instant expires) {
+record Ticket(User user, String token, Instant expires, Optional<Renewal> renewal) {
+  /** Release 0.7 writes neither a profile nor a renewal, and ignores both. */
   private record Stored(
       String name,
       String uid,
@@ -29,7 +32,21 @@ record Ticket(User user, String token, Instant expires) {
       Map<String, List<String>> extra,
       User.Origin origin,
       String token,
-      long expires) {}
+      long expires,
+      Profile profile,
+      Renewal renewal) {}
+
+  Ticket with(User current) {
+    return new Ticket(current, token, expires, renewal);
+  }
+
+  Ticket with(Renewal next) {
+    return new Ticket(user, token, expires, Optional.of(next));
+  }
+
+  Ticket expiringBy(Instant limit) {
+    return limit.isBefore(expires) ? new Ticket(user, token, limit, renewal) : this;
+  }
 
   /** Encrypts the ticket, so that only the holder of the secret can have it read. */
   String seal(Secret secret) {
@@ -41,7 +58,9 @@ record Ticket(User user, String token, Instant expires) {
             user.extra(),
             user.origin(),
             token,
-            expires.getEpochSecond());
+            expires.getEpochSecond(),
+            user.profile(),
+            renewal.orElse(null));
     JsonWebEncryption encryption = newEncryption(secret);
     encryption.setAlgorithmHeaderValue(KeyManagementAlgorithmIdentifiers.DIRECT);
     encryption.setEncryptionMethodHeaderParameter(
@@ -67,12 +86,14 @@ record Ticket(User user, String token, Instant expires) {
               stored.groups() == null ? List.of() : stored.groups(),
               stored.extra() == null ? Map.of() : stored.extra(),
               Optional.empty(),
-              stored.origin());
+              stored.origin(),
+              stored.profile() == null ? Profile.NONE : stored.profile());
       return Optional.of(
           new Ticket(
               user,
               stored.token() == null ? "" : stored.token(),
-              Instant.ofEpochSecond(stored.expires())));
+              Instant.ofEpochSecond(stored.expires()),
+              Optional.ofNullable(stored.renewal())));
     } catch (JoseException | IOException damaged) {
       return Optional.empty();
     }

@@ -12,58 +12,115 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 
-/** The tickets of one purpose, links or sessions, in the table that all gateways share. */
+/** The tickets of one purpose, in the table that all gateways share. */
 final class Tickets {
   /** Anybody can ask for a look-up, so their number has a limit. */
   private static final int MAX_CALLS = 64;
 
-  private final String purpose;
-  private final Duration life;
+  private final Purpose purpose;
   private final Function<ObjectNode, Future<ObjectNode>> table;
   private final Clock clock;
   private final Semaphore calls = new Semaphore(MAX_CALLS);
 
-  Tickets(
-      String purpose, Duration life, Function<ObjectNode, Future<ObjectNode>> table, Clock clock) {
+  /** What a ticket is for. A secret finds only tickets of its own purpose. */
+  enum Purpose {
+    LINK("link", "SignInLink"),
+    PAGE("session", "WebUI"),
+    COMMAND_LINE("login", "CommandLine");
+
+    /** Stored ids derive from it, so it never changes. */
+    private final String salt;
+
+    private final String title;
+
+    Purpose(String salt, String title) {
+      this.salt = salt;
+      this.title = title;
+    }
+
+    String title() {
+      return title;
+    }
+
+    /** The key under which the table groups a user's tickets. */
+    String holderOf(User.Origin origin, String user) {
+      return new Secret(origin + " " + user).derive(salt);
+    }
+  }
+
+  /**
+   * A ticket with its stored text.
+   *
+   * @param replaceable false while cluster-svc runs release 0.7, which cannot replace a row
+   */
+  record Row(Ticket ticket, String sealed, boolean replaceable) {
+    static Row seal(Ticket ticket, Secret secret) {
+      return new Row(ticket, ticket.seal(secret), true);
+    }
+
+    @Override
+    public String toString() {
+      return ticket.toString();
+    }
+  }
+
+  Tickets(Purpose purpose, Function<ObjectNode, Future<ObjectNode>> table, Clock clock) {
     this.purpose = purpose;
-    this.life = life;
     this.table = table;
     this.clock = clock;
   }
 
   /** Stores a new ticket, which only this secret finds and opens. */
-  Future<Ticket> issue(Secret secret, User user, String token) {
-    Ticket ticket =
-        new Ticket(user, token, clock.instant().plus(life).truncatedTo(ChronoUnit.SECONDS));
+  Future<Row> issue(
+      Secret secret, User user, String token, Optional<Renewal> renewal, Duration life) {
+    Row row =
+        Row.seal(
+            new Ticket(
+                user, token, clock.instant().plus(life).truncatedTo(ChronoUnit.SECONDS), renewal),
+            secret);
     ObjectNode request =
         newRequest("put", secret)
-            .put("holder", new Secret(user.origin() + " " + user.name()).derive(purpose))
-            .put("value", ticket.seal(secret))
+            .put("holder", purpose.holderOf(user.origin(), user.name()))
+            .put("value", row.sealed())
             .put("seconds", life.toSeconds());
-    return call(request).map(ticket);
+    return call(request).map(row);
   }
 
-  Future<Optional<Ticket>> find(Secret secret) {
+  Future<Optional<Row>> find(Secret secret) {
     return call(newRequest("find", secret)).map(answer -> open(answer, secret));
+  }
+
+  /** Replaces a row unless it has changed or is gone. Returns the row that is stored afterwards. */
+  Future<Optional<Row>> replace(Secret secret, Row expected, Row next) {
+    return call(newRequest("replace", secret)
+            .put("expected", expected.sealed())
+            .put("value", next.sealed()))
+        .map(answer -> open(answer, secret));
   }
 
   /** Removes a ticket. Of all callers, only the first gets it. */
   Future<Optional<Ticket>> take(Secret secret) {
-    return call(newRequest("take", secret)).map(answer -> open(answer, secret));
+    return call(newRequest("take", secret)).map(answer -> open(answer, secret).map(Row::ticket));
   }
 
   boolean isValid(Ticket ticket) {
     return ticket.expires().isAfter(clock.instant());
   }
 
-  private Optional<Ticket> open(ObjectNode answer, Secret secret) {
+  private Optional<Row> open(ObjectNode answer, Secret secret) {
+    String sealed = answer.path("value").asText();
     return answer.has("value")
-        ? Ticket.open(answer.path("value").asText(), secret).filter(this::isValid)
+        ? Ticket.open(sealed, secret)
+            .filter(this::isValid)
+            .map(ticket -> new Row(ticket, sealed, answer.path("replaceable").asBoolean()))
         : Optional.empty();
   }
 
   private ObjectNode newRequest(String action, Secret secret) {
-    return Mapper.json().createObjectNode().put("action", action).put("id", secret.derive(purpose));
+    return Mapper.json()
+        .createObjectNode()
+        .put("action", action)
+        .put("id", secret.derive(purpose.salt));
   }
 
   private Future<ObjectNode> call(ObjectNode request) {

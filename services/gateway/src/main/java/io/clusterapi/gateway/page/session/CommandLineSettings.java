@@ -1,0 +1,61 @@
+package io.clusterapi.gateway.page.session;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.clusterapi.certificates.Pem;
+import io.clusterapi.certificates.PemException;
+import io.clusterapi.certificates.Signers;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The settings of {@code clusterctl login}.
+ *
+ * @param scopes {@code capi.oidc.cli-scopes}; empty for those of the web UI and offline access
+ * @param life {@code capi.oidc.cli-session-life}
+ * @param externalCa {@code capi.external-ca-file}
+ * @param certificate {@code capi.gateway.tls.certificate}
+ * @param ownCa {@code capi.gateway.client-ca}, which often signs that certificate too
+ */
+public record CommandLineSettings(
+    Optional<String> scopes,
+    Duration life,
+    Optional<Path> externalCa,
+    Optional<Path> certificate,
+    Optional<Path> ownCa) {
+
+  /**
+   * @throws IllegalStateException with the key that is wrong
+   */
+  public CommandLineSettings {
+    if (life.compareTo(Duration.ofMinutes(1)) < 0) {
+      throw new IllegalStateException(
+          "capi.oidc.cli-session-life: expected a minute or more, found " + life);
+    }
+  }
+
+  /** The private CA behind the management plane's URL, if the gateway knows one. Blocks. */
+  Optional<X509Certificate> readAuthority() {
+    List<X509Certificate> chain = read(certificate);
+    List<X509Certificate> external = read(externalCa);
+    return external.isEmpty()
+        ? Signers.find(chain, read(ownCa))
+        : Signers.find(chain, external).or(() -> Optional.of(external.get(0)));
+  }
+
+  /** A file that is being replaced is no reason to fail: the client can name the CA itself. */
+  private static List<X509Certificate> read(Optional<Path> file) {
+    try {
+      return file.isEmpty()
+          ? List.of()
+          : Pem.certificates(Files.readString(file.get(), ISO_8859_1));
+    } catch (IOException | PemException e) {
+      return List.of();
+    }
+  }
+}
