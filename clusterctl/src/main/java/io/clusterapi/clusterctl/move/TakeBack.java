@@ -56,7 +56,7 @@ public final class TakeBack {
       try {
         // This changes the condition, and includes services that a rejected release has reached.
         List<HeldCluster> held = readHeld();
-        plane.owners().forEach(owner -> plane.backups(owner).keepHeld(move.id(), held));
+        plane.owners().forEach(owner -> plane.backups(owner).keepHeld(begun.id(), held));
       } catch (Failure failure) {
         plane.finish(plane.advance(move, Move.Phase.ABORTED), List::of);
         throw new Failure(
