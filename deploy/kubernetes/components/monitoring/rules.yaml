@@ -97,6 +97,14 @@ spec:
         summary: "{{ or $labels.pod $labels.instance }} is not reconciling some clusters, because a clusterctl move is unfinished."
         description: "Run the same 'clusterctl move' command again to finish the move, or add --abort to cancel it."
         runbook: "docs/guide/runbooks.md#capimoveopen"
+    - alert: CapiDatabaseWentBack
+      # The services restart when they find the loss.
+      expr: max(max_over_time(capi_database_went_back[2m])) > 0
+      labels: {severity: critical}
+      annotations:
+        summary: "No cluster is reconciled, because the database of the management plane has lost its latest changes."
+        description: "Apply your latest manifests, and run 'clusterctl restore --in-place'."
+        runbook: "docs/guide/runbooks.md#capidatabasewentback"
     - alert: CapiClustersHeld
       expr: capi_restore_held_clusters > 0
       for: 1h

@@ -110,6 +110,13 @@ CapiMoveOpen:
     capi_move_namespaces{pod="a"}: 1x16 0+0x5
   fires: {14m: [], 15m: [{pod: a}], 18m: []}
 
+CapiDatabaseWentBack:
+- case: it fires at once for all services, and ends after the restore
+  series:
+    capi_database_went_back{pod="a"}: 0x4 1x10 0x10
+    capi_database_went_back{pod="b"}: 0x4 1x10 0x10
+  fires: {4m: [], 5m: [{}], 20m: []}
+
 CapiClustersHeld:
 - case: it lasts, and then ends
   series:
