@@ -40,6 +40,7 @@ import io.clusterapi.model.bootstrap.KubeadmConfigSpec;
 import io.clusterapi.model.bootstrap.KubeadmConfigStatus;
 import io.clusterapi.model.bootstrap.KubeadmConfigTemplate;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
+import io.clusterapi.model.move.YoungerHost;
 import io.clusterapi.model.operations.EtcdRestore;
 import io.clusterapi.model.rollout.RolloutAnnotations;
 import io.clusterapi.planning.Note;
@@ -221,6 +222,14 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
         .filter(
             name -> !name.isEmpty() && scope.snapshot().sharedNamed(Secret.class, name).isPresent())
         .ifPresent(name -> markCreated(scope.object(), name));
+    // The data of an adopted host was lost. It has joined, so it would never get another token.
+    if (!MachineConfigs.hasData(scope.object())
+        && scope
+            .machine()
+            .filter(machine -> machine.getMeta().getAnnotations().containsKey(YoungerHost.ADOPTED))
+            .isPresent()) {
+      markCreated(scope.object(), Metadata.name(scope.object()));
+    }
   }
 
   private static void ensureData(BootstrapScope scope) {
