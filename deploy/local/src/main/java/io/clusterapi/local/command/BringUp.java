@@ -82,7 +82,10 @@ final class BringUp {
       SettingsHandover settings = new SettingsHandover(options.project(), options.state());
       settings.findWarning().ifPresent(terminal::line);
       // The services wait for a server that is down.
-      new ConnectionChecks(options, outage -> terminal.line("warning: " + outage)).run();
+      ConnectionChecks checks =
+          new ConnectionChecks(options, outage -> terminal.line("warning: " + outage));
+      checks.run();
+      checks.findReplicationWarning().ifPresent(text -> terminal.line("warning: " + text));
       settings.remember();
       return Optional.of(start(records));
     }

@@ -5,12 +5,14 @@ import io.clusterapi.local.ExternalServers;
 import io.clusterapi.local.Options;
 import io.clusterapi.postgres.DatabaseRefusal;
 import io.clusterapi.postgres.JdbcConnector;
+import io.clusterapi.postgres.Replication;
 import io.clusterapi.schemas.WrongSetting;
 import io.clusterapi.schemas.kafka.KafkaSetup;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
@@ -30,6 +32,20 @@ public record ConnectionChecks(Options options, Consumer<String> outage) {
     }
     if (servers.hasKafka()) {
       checkKafka();
+    }
+  }
+
+  /** The warning for an external PostgreSQL whose failover may lose commits. */
+  public Optional<String> findReplicationWarning() {
+    if (!new ExternalServers(options).hasPostgres()) {
+      return Optional.empty();
+    }
+    try (ExternalDatabase database = new ExternalDatabase(options)) {
+      return database.query(Replication.FIND_ASYNCHRONOUS).stream()
+          .findAny()
+          .map(row -> Replication.WARNING);
+    } catch (Failure | WrongSetting reportedByTheOtherChecks) {
+      return Optional.empty();
     }
   }
 

@@ -51,6 +51,7 @@ public final class StorageChecks implements InstallStep {
                 servers.hasPostgres()
                     ? connections.checkPostgres() && checkExternal(plan, options, preflight)
                     : checkEmbedded(plan, options.state(), preflight)));
+    connections.findReplicationWarning().ifPresent(preflight::warning);
     Path embedded = options.state().data(Component.KAFKA);
     boolean records =
         servers.hasKafka()
