@@ -6545,6 +6545,9 @@ components:
         capi-revision:
           type: string
           description: "Revision of the sending service, decimal. It also orders tombstones."
+        capi-store:
+          type: string
+          description: ID of the sending service's database tables; absent before release 0.8. Revisions start over with a new one.
     Submission:
       type: object
       description: Headers of a manifest that is sent as text. The gateway rejects a misspelled one. Any other header that begins with capi- gets a warning.

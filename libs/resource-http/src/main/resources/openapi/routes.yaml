@@ -14,6 +14,7 @@ routes:
 - {id: getBackupStatus, route: GET /apis/clusterctl.cluster.x-k8s.io/v1alpha3/backupstatus, answer: BackupStatus}
 - {id: readOrStartKafkaRecovery, route: POST /apis/clusterctl.cluster.x-k8s.io/v1alpha3/kafkarecoveries, body: KafkaRecoveryRequest, answer: KafkaRecovery}
 - {id: listOrRevokeUserSessions, route: POST /apis/clusterctl.cluster.x-k8s.io/v1alpha3/usersessions, body: UserSessionsRequest, answer: UserSessions}
+- {id: readOrAdvanceDatabaseRecovery, route: POST /apis/clusterctl.cluster.x-k8s.io/v1alpha3/databaserecoveries, body: DatabaseRecoveryRequest, answer: DatabaseRecovery}
 - {id: getPlaneDiagnostics, route: GET /apis/clusterctl.cluster.x-k8s.io/v1alpha3/diagnostics, answer: Diagnostics}
 - {id: getNamespaceDiagnostics, route: "GET /apis/clusterctl.cluster.x-k8s.io/v1alpha3/namespaces/{namespace}/diagnostics", answer: Diagnostics}
 - {id: getClusterDiagnostics, route: "GET /apis/clusterctl.cluster.x-k8s.io/v1alpha3/namespaces/{namespace}/diagnostics/{name}", answer: Diagnostics}

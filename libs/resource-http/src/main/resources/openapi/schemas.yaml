@@ -225,6 +225,11 @@ io.clusterapi:
     description: The progress of each service in rebuilding Kafka from its database.
     properties: {finished: boolean, services: {additionalProperties: {properties: {phase: string, round: integer}}}}
 
+  DatabaseRecoveryRequest: {description: "A step of clusterctl restore --in-place: Hold, Rebuild or Resume. Without one, nothing changes.", properties: {step: string}}
+  DatabaseRecovery:
+    description: Whether each service holds all clusters because its database went back.
+    properties: {services: {additionalProperties: {properties: {phase: string, finding: string}}}}
+
   FeatureLevelRequest: {description: "Without a level, nothing changes.", properties: {level: integer, force: boolean}}
   FeatureLevels:
     description: The feature level of the management plane and of each service.

@@ -28,6 +28,7 @@ class TypedClientsTest {
       OWN/rollouts {"clusters":["described/demo"]}
       OWN/featurelevels {}
       OWN/kafkarecoveries {}
+      OWN/databaserecoveries {}
       OWN/moves {}
       OWN/moves/cluster/held {}
       OWN/backupstatus

@@ -312,6 +312,8 @@ public final class AsyncApi {
             Map.of(
                 "capi-revision",
                 "Revision of the sending service, decimal. It also orders tombstones.",
+                "capi-store",
+                "ID of the sending service's database tables; absent before release 0.8. Revisions start over with a new one.",
                 "capi-infrastructure-kind",
                 "Kind of infrastructure that the Cluster, Machine, MachineDeployment or KubeadmControlPlane refers to, such as AWSCluster; absent without a reference.",
                 "capi-deleted-uid",

@@ -22,6 +22,8 @@ import io.clusterapi.gateway.plan.Plans;
 import io.clusterapi.gateway.plan.RolloutReports;
 import io.clusterapi.gateway.plan.SafetyReports;
 import io.clusterapi.gateway.plan.Upgrades;
+import io.clusterapi.gateway.recovery.DatabaseCoordinator;
+import io.clusterapi.gateway.recovery.DatabaseEndpoint;
 import io.clusterapi.gateway.recovery.RecoveryCoordinator;
 import io.clusterapi.gateway.recovery.RecoveryEndpoint;
 import io.clusterapi.gateway.reference.AccessRights;
@@ -80,6 +82,7 @@ public class GatewayRoutes {
       PageRoutes page,
       PlaneProbes probes,
       RecoveryCoordinator recovery,
+      DatabaseCoordinator databases,
       Config config,
       @ConfigProperty(name = "capi.gateway.tokens-file") Optional<String> tokensFile,
       @ConfigProperty(name = "capi.gateway.roles-file") Optional<String> rolesFile,
@@ -168,6 +171,7 @@ public class GatewayRoutes {
             Features.BUILT_IN.newestLevel()));
     gateway.serve(new DiagnosticsEndpoint(authorization, probes));
     gateway.serve(new RecoveryEndpoint(authorization, audit, recovery));
+    gateway.serve(new DatabaseEndpoint(authorization, audit, databases));
     Gateway.PATHS.forEach(path -> router.route(path).handler(gateway::handle));
     gateway.serve(page.mount(router, authentication, authorization));
     host.cluster().ifPresent(HostCluster::start);

@@ -5,6 +5,7 @@ import io.clusterapi.clusterctl.command.options.ExitCodes;
 import io.clusterapi.clusterctl.command.options.PlaneOptions;
 import io.clusterapi.clusterctl.command.options.Terminal;
 import io.clusterapi.clusterctl.move.HeldClusters;
+import io.clusterapi.clusterctl.move.InPlaceRestore;
 import io.clusterapi.clusterctl.move.Plane;
 import io.clusterapi.clusterctl.move.PlaneRestore;
 import io.clusterapi.clusterctl.move.TakeBack;
@@ -72,8 +73,15 @@ public final class RestoreCommand implements Callable<Integer> {
   private List<String> takenBack = new ArrayList<>();
 
   @Option(
+      names = "--in-place",
+      description =
+          "Restores without a file, after the database has lost its latest changes: compares all clusters, adopts instances, and resumes.")
+  private boolean inPlace;
+
+  @Option(
       names = "--force",
-      description = "With --release, skips comparing the cluster with its cloud resources again.")
+      description =
+          "With --release, skips comparing the cluster with its cloud resources again. With --in-place, proceeds although no service has found a loss.")
   private boolean force;
 
   @Mixin private PlaneOptions management;
@@ -86,10 +94,13 @@ public final class RestoreCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     refuse(
-        Stream.of(file != null, status, !released.isEmpty(), !takenBack.isEmpty()).filter(given -> given).count() != 1,
-        "specify exactly one of FILE, --status, --release and --take-back");
+        Stream.of(file != null, status, !released.isEmpty(), !takenBack.isEmpty(), inPlace)
+                .filter(given -> given)
+                .count()
+            != 1,
+        "specify exactly one of FILE, --status, --release, --take-back and --in-place");
     refuse(drill && (file == null || verify), "--drill needs FILE, and excludes --verify");
-    refuse(force && released.isEmpty(), "--force needs --release");
+    refuse(force && released.isEmpty() && !inPlace, "--force needs --release or --in-place");
     refuse(verify && file == null, "--verify needs FILE");
     Optional<PlaneRestore> backup =
         Optional.ofNullable(file)
@@ -101,6 +112,13 @@ public final class RestoreCommand implements Callable<Integer> {
       return 0;
     }
     ApiClient api = management.connect(terminal);
+    InPlaceRestore database =
+        new InPlaceRestore(api, archive.stepTimeout(), terminal.out()::println);
+    if (inPlace) {
+      database.restore(force);
+    } else if (status && database.report()) {
+      return ExitCodes.NOT_AVAILABLE;
+    }
     Plane plane = Plane.at(api, archive.stepTimeout());
     HeldClusters held = new HeldClusters(plane, terminal.out()::println);
     if (!released.isEmpty()) {

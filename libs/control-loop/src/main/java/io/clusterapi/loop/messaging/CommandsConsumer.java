@@ -2,6 +2,7 @@ package io.clusterapi.loop.messaging;
 
 import io.clusterapi.failure.HealthIndicator;
 import io.clusterapi.loop.leadership.Ownership;
+import io.clusterapi.loop.origin.RecordFilter;
 import io.clusterapi.loop.plan.CommandHandler;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.loop.trace.Traces;
@@ -35,6 +36,7 @@ public class CommandsConsumer implements HealthIndicator {
   static final int MOST_AT_ONCE = 2_000;
 
   private final RecordSampler sampler;
+  private final RecordFilter filter;
   private final Map<Class<?>, CommandHandler<?>> handlers = new HashMap<>();
   private final Intake queue;
   private final DeadLetters deadLetters;
@@ -52,7 +54,9 @@ public class CommandsConsumer implements HealthIndicator {
       DeadLetters deadLetters,
       SchemaLearning schemas,
       Ownership ownership,
-      RecordSampler sampler) {
+      RecordSampler sampler,
+      RecordFilter filter) {
+    this.filter = filter;
     this.sampler = sampler;
     this.schemas = schemas;
     this.ownership = ownership;
@@ -79,8 +83,7 @@ public class CommandsConsumer implements HealthIndicator {
   private CompletionStage<Void> learnAndTake(Message<ConsumerRecords<String, byte[]>> batch) {
     ConsumerRecords<String, byte[]> records = batch.getPayload();
     // The next batch waits for the schemas too, so that the commands keep their order.
-    return schemas
-        .learn(records)
+    return learn(records)
         .subscribeAsCompletionStage()
         .thenCompose(learned -> acknowledged.take(batch, records.count(), take(records)));
   }
@@ -89,16 +92,23 @@ public class CommandsConsumer implements HealthIndicator {
   Uni<Void> consumeInOrder(ConsumerRecords<String, byte[]> records) {
     CompletableFuture<CompletableFuture<Void>> queued =
         lastQueued
-            .thenCompose(earlier -> schemas.learn(records).subscribeAsCompletionStage())
+            .thenCompose(earlier -> learn(records).subscribeAsCompletionStage())
             .thenApply(learned -> take(records).subscribeAsCompletionStage());
     lastQueued = queued;
     return Uni.createFrom().completionStage(queued.thenCompose(applied -> applied));
+  }
+
+  private Uni<Void> learn(ConsumerRecords<String, byte[]> records) {
+    return schemas.learn(records).chain(() -> filter.learn(records));
   }
 
   private Uni<Void> take(ConsumerRecords<String, byte[]> records) {
     sampler.noteRead(records);
     List<Uni<Void>> all = new ArrayList<>(records.count());
     for (ConsumerRecord<String, byte[]> record : records) {
+      if (!filter.accepts(record)) {
+        continue;
+      }
       Uni<Void> one;
       try {
         one = CrashGuard.ofProcess().read(record, () -> take(record));

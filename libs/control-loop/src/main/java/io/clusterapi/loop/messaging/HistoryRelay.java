@@ -4,6 +4,7 @@ import io.clusterapi.events.ObjectChanged;
 import io.clusterapi.failure.HealthIndicator;
 import io.clusterapi.loop.history.ChangeRecords;
 import io.clusterapi.loop.leadership.Leadership;
+import io.clusterapi.loop.origin.RecordFilter;
 import io.clusterapi.loop.persistence.Journal;
 import io.clusterapi.loop.persistence.JournalEntry;
 import io.clusterapi.loop.persistence.StoredResource;
@@ -48,6 +49,7 @@ public class HistoryRelay implements HealthIndicator {
   private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
   private static final Duration STOP_TIMEOUT = Duration.ofMillis(500);
 
+  private final RecordFilter filter;
   private final Journal journal;
   private final HistorySource source;
   private final Leadership leadership;
@@ -82,7 +84,9 @@ public class HistoryRelay implements HealthIndicator {
       @Channel(CHANNEL) @OnOverflow(OnOverflow.Strategy.UNBOUNDED_BUFFER)
           MutinyEmitter<byte[]> emitter,
       Clock clock,
+      RecordFilter filter,
       MeterRegistry metrics) {
+    this.filter = filter;
     this.journal = journal;
     this.source = source;
     this.leadership = leadership;
@@ -257,6 +261,7 @@ public class HistoryRelay implements HealthIndicator {
             null)
         .headers()
         .forEach(headers::add);
+    headers.add(filter.storeHeader());
     return emitter
         .sendMessage(
             Message.of(codec.encode(change))

@@ -2,6 +2,7 @@ package io.clusterapi.loop.messaging;
 
 import io.clusterapi.failure.HealthIndicator;
 import io.clusterapi.loop.leadership.Leadership;
+import io.clusterapi.loop.origin.RecordFilter;
 import io.clusterapi.loop.persistence.Journal;
 import io.clusterapi.loop.persistence.JournalEntry;
 import io.clusterapi.loop.persistence.PublishedRows;
@@ -27,9 +28,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
@@ -66,6 +69,7 @@ public class Relay implements HealthIndicator {
   static final String DELETED_UID_HEADER = "capi-deleted-uid";
 
   private final RecordSampler sampler;
+  private final RecordFilter filter;
   private final Journal journal;
   private final PublishedRows rows;
   private final Leadership leadership;
@@ -78,6 +82,7 @@ public class Relay implements HealthIndicator {
 
   // Set before the first wake.
   private Context context;
+  private CompletionStage<Void> checked;
   private final AtomicBoolean running = new AtomicBoolean();
   private volatile boolean started;
   private volatile boolean again;
@@ -100,7 +105,9 @@ public class Relay implements HealthIndicator {
           MutinyEmitter<byte[]> emitter,
       Vertx vertx,
       MeterRegistry metrics,
-      RecordSampler sampler) {
+      RecordSampler sampler,
+      RecordFilter filter) {
+    this.filter = filter;
     this.sampler = sampler;
     this.journal = journal;
     this.rows = rows;
@@ -118,8 +125,13 @@ public class Relay implements HealthIndicator {
         .register(metrics);
   }
 
-  /** Starts after the entries that were published before, once the topics are there. */
-  public void start(long position) {
+  /**
+   * Starts after the entries that were published before, once the topics are there.
+   *
+   * @param checked completes when the database is known to have all that was published
+   */
+  public void start(long position, CompletionStage<Void> checked) {
+    this.checked = checked;
     sent = position;
     saved = position;
     started = true;
@@ -180,8 +192,9 @@ public class Relay implements HealthIndicator {
     again = false;
     // After a failure, one entry goes alone. Kafka might refuse a chunk's start and take its end.
     int limit = complained ? 1 : CHUNK;
-    leadership
-        .held()
+    Uni.createFrom()
+        .completionStage(checked)
+        .chain(leadership::held)
         .chain(this::runTask)
         .chain(() -> journal.after(sent, limit))
         .flatMap(entries -> publish(entries).replaceWith(entries))
@@ -281,6 +294,17 @@ public class Relay implements HealthIndicator {
   }
 
   Uni<Void> sendAll(List<Outgoing> records) {
+    return topics
+        .findAbsent(records.stream().map(Outgoing::topic).collect(Collectors.toSet()))
+        .chain(
+            absent -> {
+              absent.forEach(sampler::noteWithheld);
+              return sendEach(
+                  records.stream().filter(one -> !absent.contains(one.topic())).toList());
+            });
+  }
+
+  private Uni<Void> sendEach(List<Outgoing> records) {
     List<Uni<Void>> sends = new ArrayList<>();
     for (Outgoing record : records) {
       sends.add(send(record).onFailure(Relay::isRefused).recoverWithUni(e -> skip(record, e)));
@@ -322,6 +346,7 @@ public class Relay implements HealthIndicator {
     RecordHeaders headers = new RecordHeaders();
     record.event().headers().forEach(headers::add);
     headers.add(header(REVISION_HEADER, Long.toString(record.revision())));
+    headers.add(filter.storeHeader());
     record.infrastructure().ifPresent(kind -> headers.add(header(INFRASTRUCTURE_HEADER, kind)));
     record.deletedUid().ifPresent(uid -> headers.add(header(DELETED_UID_HEADER, uid)));
     return Traces.get()
@@ -379,6 +404,7 @@ public class Relay implements HealthIndicator {
 
   private void failed(Throwable failure) {
     sampler.suspectLoss();
+    progress.noteFailure(failure);
     if (!complained) {
       complained = true;
       LOG.warnf(

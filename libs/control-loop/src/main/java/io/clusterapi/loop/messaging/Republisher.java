@@ -1,5 +1,6 @@
 package io.clusterapi.loop.messaging;
 
+import io.clusterapi.loop.origin.RecordFilter;
 import io.clusterapi.loop.persistence.JournalEntry;
 import io.clusterapi.loop.persistence.PublishedRows;
 import io.clusterapi.loop.persistence.PublishedRows.TopicKey;
@@ -41,6 +42,7 @@ public class Republisher {
   private final PublishedRows published;
   private final Relay relay;
   private final TopicReader reader;
+  private final RecordFilter filter;
   private final RecordFactory factory;
   private final String source;
   private final List<String> objectTopics;
@@ -51,7 +53,9 @@ public class Republisher {
       RepublishRows rows,
       PublishedRows published,
       Relay relay,
-      TopicReader reader) {
+      TopicReader reader,
+      RecordFilter filter) {
+    this.filter = filter;
     this.rows = rows;
     this.published = published;
     this.relay = relay;
@@ -156,7 +160,8 @@ public class Republisher {
               live.remove(last.place());
               absent.remove(last.place());
               if (!last.tombstone()
-                  && source.equals(CloudEvents.text(record.headers(), "ce_source"))) {
+                  && source.equals(CloudEvents.text(record.headers(), "ce_source"))
+                  && !filter.isOfTwin(record)) {
                 live.put(last.place(), last.revision());
               }
             });

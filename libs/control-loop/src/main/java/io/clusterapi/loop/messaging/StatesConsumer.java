@@ -3,6 +3,7 @@ package io.clusterapi.loop.messaging;
 import io.clusterapi.events.Meta;
 import io.clusterapi.failure.HealthIndicator;
 import io.clusterapi.loop.leadership.Ownership;
+import io.clusterapi.loop.origin.RecordFilter;
 import io.clusterapi.loop.persistence.ReceivedStates;
 import io.clusterapi.loop.persistence.ReceivedStates.ReceivedState;
 import io.clusterapi.loop.persistence.Refusals;
@@ -48,6 +49,7 @@ public class StatesConsumer implements HealthIndicator {
   private static final long UNREAD_WAIT_MS = 1000;
 
   private final RecordSampler sampler;
+  private final RecordFilter filter;
   private final ReceivedStates states;
   private final Intake queue;
   private final DeadLetters deadLetters;
@@ -73,7 +75,9 @@ public class StatesConsumer implements HealthIndicator {
       SchemaLearning schemas,
       Ownership ownership,
       CredentialNotices notices,
-      RecordSampler sampler) {
+      RecordSampler sampler,
+      RecordFilter filter) {
+    this.filter = filter;
     this.sampler = sampler;
     this.notices = notices;
     this.schemas = schemas;
@@ -102,8 +106,7 @@ public class StatesConsumer implements HealthIndicator {
 
   private CompletionStage<Void> learnAndTake(Message<ConsumerRecords<String, byte[]>> batch) {
     ConsumerRecords<String, byte[]> records = batch.getPayload();
-    return schemas
-        .learn(records)
+    return learn(records)
         .subscribeAsCompletionStage()
         .thenCompose(
             learned ->
@@ -115,7 +118,11 @@ public class StatesConsumer implements HealthIndicator {
 
   /** Stores a batch at once. An active replica reads the next one only afterwards. */
   public Uni<Void> consume(ConsumerRecords<String, byte[]> records) {
-    return schemas.learn(records).chain(() -> take(records, false));
+    return learn(records).chain(() -> take(records, false));
+  }
+
+  private Uni<Void> learn(ConsumerRecords<String, byte[]> records) {
+    return schemas.learn(records).chain(() -> filter.learn(records));
   }
 
   private Uni<Void> take(ConsumerRecords<String, byte[]> records, boolean mayWait) {
@@ -123,6 +130,9 @@ public class StatesConsumer implements HealthIndicator {
     List<Read> read = new ArrayList<>(records.count());
     List<Uni<Void>> unreadable = new ArrayList<>();
     for (ConsumerRecord<String, byte[]> record : records) {
+      if (!filter.accepts(record)) {
+        continue;
+      }
       try {
         ReceivedState received = CrashGuard.ofProcess().read(record, () -> read(record));
         notices.received(received);

@@ -1,5 +1,6 @@
 package io.clusterapi.loop.messaging;
 
+import io.clusterapi.loop.origin.RecordFilter;
 import io.clusterapi.loop.persistence.Journal;
 import io.clusterapi.loop.persistence.PublishedRows;
 import io.clusterapi.loop.persistence.PublishedRows.Checkpoint;
@@ -33,6 +34,7 @@ public class TopicCheck {
   private final Journal journal;
   private final Relay relay;
   private final Vertx vertx;
+  private final RecordFilter filter;
   private final Set<String> topics = new TreeSet<>();
 
   /** Null until they are read. */
@@ -45,7 +47,9 @@ public class TopicCheck {
       PublishedRows rows,
       Journal journal,
       Relay relay,
-      Vertx vertx) {
+      Vertx vertx,
+      RecordFilter filter) {
+    this.filter = filter;
     this.service = definition.name();
     this.setup = setup;
     this.reader = reader;
@@ -92,7 +96,9 @@ public class TopicCheck {
   /** Blocks. Answers the pause before the next check. */
   private Uni<Duration> check() {
     LateRecords search = new LateRecords(service, checkpoints);
-    Map<TopicPartition, Long> next = reader.read(topics, search.offsets(), search::take);
+    Map<TopicPartition, Long> next =
+        reader.read(
+            topics, search.offsets(), record -> filter.isOfTwin(record) || search.take(record));
     if (next.equals(search.offsets())) {
       return Uni.createFrom().item(EVERY);
     }

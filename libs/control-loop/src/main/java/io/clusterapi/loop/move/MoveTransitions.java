@@ -15,8 +15,6 @@ import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
-import io.clusterapi.model.conditions.Conditions;
-import io.clusterapi.model.conditions.Reconciling;
 import io.clusterapi.model.move.Move;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MoveItem;
@@ -188,39 +186,7 @@ final class MoveTransitions {
             MoveReason.HeldAfterRestore,
             "The management plane was restored, and this cluster may differ from the backup. For"
                 + " details, an administrator can run clusterctl restore --status");
-    return showingHold(cluster, because, now);
-  }
-
-  static Optional<Transition> showingHold(StoredResource cluster, Note because, Instant now) {
-    ObjectNode next = cluster.object().deepCopy();
-    long generation = next.at("/metadata/generation").asLong();
-    var conditions =
-        Conditions.set(
-            Conditions.read(next),
-            Conditions.of("Paused", true, because.reason().name(), because.message()),
-            generation,
-            now);
-    conditions =
-        Reconciling.set(
-            conditions,
-            Reconciling.ofPausedCluster(conditions),
-            Optional.empty(),
-            Conditions.has(conditions, Reconciling.TYPE),
-            generation,
-            now);
-    next.withObject("/status").set("conditions", Mapper.json().valueToTree(conditions));
-    return next.equals(cluster.object())
-        ? Optional.empty()
-        : Optional.of(
-            Transition.of(
-                new Transition.ResourceWrite(
-                    ResourceChange.Type.MODIFIED,
-                    cluster.kind(),
-                    cluster.uid(),
-                    next,
-                    cluster,
-                    null,
-                    List.of(because))));
+    return PausedCondition.show(cluster, because, now);
   }
 
   private Kind kind(MoveEntry entry) {

@@ -6,6 +6,7 @@ import static io.clusterapi.loop.move.ServiceMoves.get;
 import io.clusterapi.loop.database.Database;
 import io.clusterapi.loop.messaging.Backlog;
 import io.clusterapi.loop.persistence.Commits;
+import io.clusterapi.loop.persistence.Fence;
 import io.clusterapi.loop.persistence.Inventory;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.loop.persistence.StoredResource;
@@ -27,6 +28,7 @@ import io.clusterapi.model.move.HostAdoption;
 import io.clusterapi.model.move.Move;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MoveItem;
+import io.clusterapi.model.recovery.DatabaseState;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.quarkus.arc.All;
 import io.smallrye.mutiny.Uni;
@@ -53,6 +55,7 @@ class ServiceBackups implements BackupParticipant {
   private final Backlog backlog;
   private final Surveys surveys;
   private final List<ArrivalListener> listeners;
+  private final Fence fence;
   private final Clock clock;
   private final SlowAnswers<ClusterComparison> comparisons =
       new SlowAnswers<>(Infrastructure.getDefaultWorkerPool(), WAIT);
@@ -71,7 +74,9 @@ class ServiceBackups implements BackupParticipant {
       Backlog backlog,
       Surveys surveys,
       @All List<ArrivalListener> listeners,
+      Fence fence,
       Clock clock) {
+    this.fence = fence;
     this.moments = new Moments(database);
     this.inventory = inventory;
     this.moves = moves;
@@ -164,9 +169,14 @@ class ServiceBackups implements BackupParticipant {
         List.of(id, cluster),
         () ->
             findObjection(cluster)
-                .map(why -> ClusterComparison.of(List.of(new Difference(Difference.Type.UNCHECKED, why))))
+                .map(
+                    why ->
+                        ClusterComparison.of(
+                            List.of(new Difference(Difference.Type.UNCHECKED, why))))
                 .orElseGet(
-                    () -> surveys.compare(new ClusterKey(cluster.namespace(), cluster.name()), asksCloud)));
+                    () ->
+                        surveys.compare(
+                            new ClusterKey(cluster.namespace(), cluster.name()), asksCloud)));
   }
 
   private Optional<String> findObjection(ClusterName cluster) {
@@ -243,6 +253,11 @@ class ServiceBackups implements BackupParticipant {
 
   @Override
   public void resumeAll(List<ClusterName> clusters) {
+    if (fence.holdsAll()) {
+      throw new MoveRefused(
+          "all clusters are held while the database may have gone back: see clusterctl restore --status, and run "
+              + DatabaseState.COMMAND);
+    }
     for (ClusterName cluster : clusters) {
       Optional<String> objection = findObjection(cluster);
       if (objection.isPresent()) {

@@ -61,7 +61,9 @@ public class SuccessorHolds {
    * @param clusters each with one reason, which names its management plane
    */
   public void hold(List<HeldCluster> clusters) {
-    get(pool.preparedQuery(INSERT).execute(Tuple.of(Mapper.json().valueToTree(clusters).toString())));
+    get(
+        pool.preparedQuery(INSERT)
+            .execute(Tuple.of(Mapper.json().valueToTree(clusters).toString())));
     List<ClusterName> names = clusters.stream().map(HeldCluster::cluster).toList();
     if (!fence.held().containsAll(names)) {
       standstill.end();
@@ -77,7 +79,7 @@ public class SuccessorHolds {
   private void show(HeldCluster held) {
     Note because = new Note(MoveReason.ManagedElsewhere, held.reasons().get(0));
     get(store.find(Kinds.of(Cluster.class), held.cluster().namespace(), held.cluster().name()))
-        .flatMap(cluster -> MoveTransitions.showingHold(cluster, because, clock.instant()))
+        .flatMap(cluster -> PausedCondition.show(cluster, because, clock.instant()))
         .ifPresent(transition -> get(commits.commit(transition)));
   }
 }

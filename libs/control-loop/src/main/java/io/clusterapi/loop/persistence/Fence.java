@@ -21,6 +21,7 @@ public class Fence {
   private volatile Set<String> namespaces = Set.of();
   private volatile boolean closed;
   private volatile boolean stale;
+  private volatile boolean holdsAll;
   private volatile Set<ClusterName> held = Set.of();
 
   /** A write to a namespace that moves. */
@@ -74,11 +75,11 @@ public class Fence {
   }
 
   public boolean stopsActs(ClusterKey key) {
-    return stale || stopsActs(key.namespace()) || covers(held, key);
+    return stale || holdsAll || stopsActs(key.namespace()) || covers(held, key);
   }
 
   public boolean stopsPlanning(ClusterKey key) {
-    return stale || (closed && stopsActs(key.namespace())) || covers(held, key);
+    return stale || holdsAll || (closed && stopsActs(key.namespace())) || covers(held, key);
   }
 
   /** Whether the views may lack records that Kafka has lost. All clusters then wait (ADR 0083). */
@@ -88,6 +89,15 @@ public class Fence {
 
   public void setStaleViews(boolean stale) {
     this.stale = stale;
+  }
+
+  /** Whether the database has lost commits, or is still being checked for that (ADR 0097). */
+  public boolean holdsAll() {
+    return holdsAll;
+  }
+
+  public void setHoldsAll(boolean holdsAll) {
+    this.holdsAll = holdsAll;
   }
 
   /** The clusters that wait for their release. */

@@ -10,5 +10,6 @@ public enum MoveReason implements Reason {
   MovedAway,
   HeldAfterRestore,
   ManagedElsewhere,
+  DatabaseWentBack,
   HostsAdopted
 }

@@ -4,11 +4,15 @@ import io.clusterapi.loop.leadership.Announcements;
 import io.clusterapi.loop.leadership.Ownership;
 import io.clusterapi.loop.persistence.ReceivedStates.ReceivedState;
 import io.clusterapi.loop.plan.ClusterKey;
+import io.clusterapi.schemas.RecordKey;
 import io.smallrye.mutiny.Uni;
 import io.vertx.mutiny.sqlclient.Pool;
 import io.vertx.mutiny.sqlclient.Row;
+import io.vertx.mutiny.sqlclient.RowSet;
 import io.vertx.mutiny.sqlclient.Tuple;
+import io.vertx.pgclient.PgException;
 import jakarta.inject.Singleton;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -24,14 +28,34 @@ import java.util.function.LongConsumer;
 @Singleton
 public class ReplicaCommits {
   private static final String COMMIT =
-      "select base, newest from commit_as_owner($1::text::jsonb, $2, $3, $4, $5, $6, $7::text::jsonb)";
+      "select base, newest from commit_as_owner(require_current($1::text::jsonb, $8, $9),"
+          + " $2, $3, $4, $5, $6, $7::text::jsonb)";
   private static final String ACCEPT =
-      "select fresh, newest from accept_as_owner($1::text::jsonb, $2, $3, $4)";
+      "select fresh, newest from accept_as_owner(require_current($1::text::jsonb, $5, true), $2, $3, $4)";
+
+  /** The server takes no sessions yet, or {@code require_current} has refused a statement. */
+  private static final String UNAVAILABLE = "57P03";
+
+  private static final String FIND_ACCEPTED =
+      """
+      select 1 from view where (namespace, cluster, topic, kind, name) = ($1, $2, $3, $4, $5) and source_revision >= $6
+      union all
+      select 1 from tombstone where (namespace, cluster, topic, kind, name) = ($1, $2, $3, $4, $5) and revision >= $6
+      """;
+
+  /** Much shorter than the time for which the tables keep a tombstone. */
+  private static final Duration ACCEPTED_KEPT = Duration.ofDays(1);
+
+  private record Accepted(String topic, RecordKey key, long revision, long atNanos) {}
 
   private final Pool pool;
   private final Journal journal;
   private final Ownership ownership;
   private final Announcements announcements;
+  private volatile Runnable onUnavailable = () -> {};
+
+  /** The last received state that was news; null for none. */
+  private volatile Accepted accepted;
 
   /**
    * @param base the revision before the first entry of the commit; 0 if it has none
@@ -84,6 +108,21 @@ public class ReplicaCommits {
     this.announcements = announcements;
   }
 
+  /**
+   * Sets the listener for the statements that may need a check of the database. It must not block.
+   */
+  public void onUnavailable(Runnable listener) {
+    onUnavailable = listener;
+  }
+
+  private Uni<RowSet<Row>> execute(String statement, Tuple values) {
+    return pool.preparedQuery(statement)
+        .execute(values)
+        .onFailure(
+            failure -> failure instanceof PgException pg && UNAVAILABLE.equals(pg.getSqlState()))
+        .invoke(() -> onUnavailable.run());
+  }
+
   /** Whether other replicas follow the journal. It then carries what they need, too. */
   private boolean isFollowed() {
     return ownership.epoch() > 0;
@@ -103,9 +142,10 @@ public class ReplicaCommits {
             .addArrayOfLong(ownership.terms(conditions.planned))
             .addArrayOfString(conditions.requested.toArray(String[]::new))
             .addArrayOfString(conditions.compared.toArray(String[]::new))
-            .addString(json.collectedText());
-    return pool.preparedQuery(COMMIT)
-        .execute(values)
+            .addString(json.collectedText())
+            .addLong(journal.newest())
+            .addBoolean(!conditions.planned.isEmpty());
+    return execute(COMMIT, values)
         .map(
             rows -> {
               if (rows.size() == 0) {
@@ -132,10 +172,11 @@ public class ReplicaCommits {
         states.stream()
             .map(state -> new ClusterKey(state.key().namespace(), state.key().cluster()))
             .toList();
-    return pool.preparedQuery(ACCEPT)
-        .execute(
+    return execute(
+            ACCEPT,
             Tuple.of(argument, ownership.leaderTerm(), ownership.epoch())
-                .addArrayOfLong(ownership.terms(keys)))
+                .addArrayOfLong(ownership.terms(keys))
+                .addLong(journal.newest()))
         .map(
             rows -> {
               if (rows.size() == 0) {
@@ -146,8 +187,39 @@ public class ReplicaCommits {
               Row row = rows.iterator().next();
               announcements.announce(row.getLong(1));
               follower.accept(row.getLong(1));
-              return Arrays.stream(row.getArrayOfIntegers(0)).map(n -> states.get(n - 1)).toList();
+              List<ReceivedState> fresh =
+                  Arrays.stream(row.getArrayOfIntegers(0)).map(n -> states.get(n - 1)).toList();
+              if (!fresh.isEmpty()) {
+                ReceivedState last = fresh.get(fresh.size() - 1);
+                accepted =
+                    new Accepted(last.topic(), last.key(), last.revision(), System.nanoTime());
+              }
+              return fresh;
             });
+  }
+
+  /**
+   * Whether the tables lack the last state that this process has stored. Such a write takes no
+   * revision, so nothing else would show its loss.
+   */
+  public Uni<Boolean> hasLostReceivedState() {
+    Accepted last = accepted;
+    if (last == null
+        || last.revision() == 0
+        || System.nanoTime() - last.atNanos() > ACCEPTED_KEPT.toNanos()) {
+      return Uni.createFrom().item(false);
+    }
+    RecordKey key = last.key();
+    return pool.preparedQuery(FIND_ACCEPTED)
+        .execute(
+            Tuple.of(
+                key.namespace(),
+                key.cluster(),
+                last.topic(),
+                key.kind(),
+                key.name(),
+                last.revision()))
+        .map(rows -> rows.size() == 0);
   }
 
   /** The newest revision, once a running commit has ended. */

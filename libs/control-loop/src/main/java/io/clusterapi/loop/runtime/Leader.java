@@ -9,6 +9,7 @@ import io.clusterapi.loop.messaging.TopicCheck;
 import io.clusterapi.loop.persistence.Journal;
 import io.clusterapi.loop.persistence.seal.Resealing;
 import io.clusterapi.loop.plan.ServiceDefinition;
+import io.clusterapi.loop.recovery.DatabaseRecovery;
 import io.clusterapi.loop.recovery.KafkaRecovery;
 import io.clusterapi.model.Kinds;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -30,6 +31,7 @@ class Leader {
   private static final Duration LOOK_AT_KEYS_EVERY = Duration.ofSeconds(5);
 
   private final KafkaRecovery recovery;
+  private final DatabaseRecovery database;
   private final ServiceDefinition definition;
   private final Leadership leadership;
   private final LeaderAddress address;
@@ -52,7 +54,9 @@ class Leader {
       HistoryRelay history,
       Consumers consumers,
       Vertx vertx,
-      KafkaRecovery recovery) {
+      KafkaRecovery recovery,
+      DatabaseRecovery database) {
+    this.database = database;
     this.recovery = recovery;
     this.definition = definition;
     this.leadership = leadership;
@@ -70,7 +74,7 @@ class Leader {
   void start() {
     long[] positions = journal.positions().await().atMost(PATIENCE);
     address.publish(leadership.term()).await().atMost(PATIENCE);
-    relay.start(positions[1]);
+    relay.start(positions[1], database.whenChecked());
     topicCheck.start(leadership.term());
     history.start(positions[0]);
     vertx.setPeriodic(PRUNE_EVERY.toMillis(), timer -> prune());

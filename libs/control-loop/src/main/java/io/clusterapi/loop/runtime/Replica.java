@@ -13,6 +13,7 @@ import io.clusterapi.loop.persistence.Journal;
 import io.clusterapi.loop.persistence.JournalStart;
 import io.clusterapi.loop.persistence.migration.Migration;
 import io.clusterapi.loop.plan.ClusterKey;
+import io.clusterapi.loop.recovery.DatabaseRecovery;
 import io.clusterapi.loop.runtime.snapshot.ClusterStates;
 import io.clusterapi.schemas.WrongSetting;
 import io.smallrye.mutiny.Uni;
@@ -53,6 +54,7 @@ class Replica implements Locks.Work {
   private final Handover handover;
   private final Consumers consumers;
   private final FeatureLevel level;
+  private final DatabaseRecovery database;
   private final CompletableFuture<Void> firstLead = new CompletableFuture<>();
   private final BlockingQueue<SharedStatus> statuses = new LinkedBlockingQueue<>(1);
   private final Thread thread = new Thread(this::run, "capi-replica");
@@ -62,6 +64,7 @@ class Replica implements Locks.Work {
   private SharedStatus aligned;
   private boolean following;
   private boolean serving;
+  private boolean inOffice;
   private boolean leading;
 
   Replica(
@@ -78,7 +81,9 @@ class Replica implements Locks.Work {
       Standstill standstill,
       Handover handover,
       Consumers consumers,
-      FeatureLevel level) {
+      FeatureLevel level,
+      DatabaseRecovery database) {
+    this.database = database;
     this.ownership = ownership;
     this.locks = locks;
     this.leader = leader;
@@ -120,6 +125,7 @@ class Replica implements Locks.Work {
 
   @Override
   public void notice(SharedStatus status) {
+    database.notice(status.revision());
     level.notice(status.featureLevel());
     if (ownership.isServing()) {
       commits.follow(status.revision());
@@ -172,7 +178,12 @@ class Replica implements Locks.Work {
   private void step(SharedStatus status) {
     if (!following) {
       readState();
+      database.start();
       following = true;
+    }
+    if (!inOffice && locks.isInOffice()) {
+      database.lead();
+      inOffice = true;
     }
     if (!align(status)) {
       return;
@@ -186,7 +197,7 @@ class Replica implements Locks.Work {
       ownership.setServing(true);
       consumers.start(commits, locks);
     }
-    if (!leading && locks.isInOffice() && ownership.isServing()) {
+    if (!leading && inOffice && ownership.isServing()) {
       leader.start();
       leading = true;
       firstLead.complete(null);

@@ -7,6 +7,7 @@ import io.clusterapi.loop.persistence.JournalEntry;
 import io.clusterapi.loop.persistence.move.MoveRounds;
 import io.clusterapi.loop.persistence.move.MoveRows;
 import io.clusterapi.loop.plan.ClusterKey;
+import io.clusterapi.loop.recovery.DatabaseRecovery;
 import io.clusterapi.loop.recovery.KafkaRecovery;
 import io.clusterapi.loop.runtime.snapshot.ClusterStates;
 import io.clusterapi.model.move.ClusterName;
@@ -45,6 +46,7 @@ public class Standstill {
   private static final Duration LOOK_AGAIN = Duration.ofMillis(25);
 
   private final KafkaRecovery recovery;
+  private final DatabaseRecovery database;
   private final MoveRounds rounds;
   private final Commits commits;
   private final Fence fence;
@@ -67,7 +69,9 @@ public class Standstill {
       @All List<WatchRequestListener> listeners,
       Commits commits,
       MeterRegistry metrics,
-      KafkaRecovery recovery) {
+      KafkaRecovery recovery,
+      DatabaseRecovery database) {
+    this.database = database;
     this.recovery = recovery;
     this.rounds = rounds;
     this.commits = commits;
@@ -119,10 +123,15 @@ public class Standstill {
    * @return false if calls are still under way
    */
   boolean align(long round) {
+    // Read before the single holds: a recovery stores those before it ends.
+    boolean holdsAll = database.follow();
     alignRecovery();
     Optional<Move> open = moves.open().await().atMost(PATIENCE);
     // Read after the move: a restore stores them before it ends.
     alignHeld();
+    if (!holdsAll && fence.holdsAll()) {
+      resumeAll(() -> fence.setHoldsAll(false));
+    }
     if (open.isPresent() || fence.move().isPresent()) {
       commits.followAll().await().atMost(PATIENCE);
     }
@@ -139,12 +148,16 @@ public class Standstill {
   /** Follows a recovery of Kafka, and plans all clusters when it has finished. */
   private void alignRecovery() {
     if (!recovery.follow() && fence.hasStaleViews()) {
-      Set<ClusterKey> keys = new LinkedHashSet<>(rows.keys().await().atMost(PATIENCE));
-      fence.setStaleViews(false);
-      keys.addAll(clusters.inMemory());
-      keys.forEach(queue::replan);
+      resumeAll(() -> fence.setStaleViews(false));
       LOG.info("Kafka is rebuilt; the clusters are reconciled again");
     }
+  }
+
+  private void resumeAll(Runnable lift) {
+    Set<ClusterKey> keys = new LinkedHashSet<>(rows.keys().await().atMost(PATIENCE));
+    lift.run();
+    keys.addAll(clusters.inMemory());
+    keys.forEach(queue::replan);
   }
 
   /** Follows the stored holds, and plans the clusters that were released. */

@@ -182,7 +182,7 @@ class LostAnswersTest {
 
   /** The relay has passed the revisions of what was lost, and others drop what is not newer. */
   @Test
-  void whatIsCommittedAfterTheLastCommitsWereLostIsToldAsNewer() {
+  void nothingIsCommittedAfterTheLastCommitsWereLost() {
     Journal journal = new Journal(pool, new SecretSeal(Optional.empty()), 100, 1 << 20);
     journal.startAt(1);
     Commits commits = commits(journal);
@@ -197,10 +197,8 @@ class LostAnswersTest {
             "update clock set revision = 2")) {
       pool.query(lost).execute().await().atMost(PATIENCE);
     }
-    commit(commits, "d");
-    assertThat(journal.inMemoryAfter(4, 10).orElseThrow())
-        .extracting(entry -> entry.resource().name())
-        .containsExactly("d");
+    assertThatThrownBy(() -> commit(commits, "d")).hasMessageContaining("has lost commits");
+    assertThat(journal.newest()).isEqualTo(4);
   }
 
   /** Repeated, the statement finds all of it stored: nothing of it is news to the database. */

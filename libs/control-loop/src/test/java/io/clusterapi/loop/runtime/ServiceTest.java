@@ -290,7 +290,7 @@ class ServiceTest {
     revisionsUntil(key("m"), last);
     await().until(() -> get(journal.positions())[1] >= last);
     // Started again from a position saved too early, it sends again.
-    relay.start(last - 2);
+    relay.start(last - 2, CompletableFuture.completedStage(null));
     await().until(() -> relay.position() >= journal.newest());
     await()
         .until(() -> revisionsUntil(key("m"), last).stream().filter(r -> r == last).count() == 2);
@@ -326,7 +326,7 @@ class ServiceTest {
     broker.refuseRecords(
         Topics.RESOURCE_CHANGED.name(),
         () -> {
-          relay.start(revisions.get(0) - 1);
+          relay.start(revisions.get(0) - 1, CompletableFuture.completedStage(null));
           await().until(() -> countFailedSends() > failedBefore + revisions.size());
         });
 

@@ -108,7 +108,7 @@ public final class HoldWatch implements WatchRequestListener {
           Duration.between(
               deleted.isTextual() ? Instant.parse(deleted.asText()) : begun, clock.instant());
       // A move may bring an identity before its users, which are in other namespaces.
-      return fence.move().isPresent() || fence.hasStaleViews()
+      return fence.move().isPresent() || fence.hasStaleViews() || fence.holdsAll()
           ? Uni.createFrom().voidItem()
           : guard.review(found.get(), age);
     }

@@ -53,6 +53,13 @@ class DeletionBeans {
   /** A stale view may lack the Cluster, or the protection that forbids a deletion. */
   private static Uni<List<UsingCluster>> readClusters(
       ClusterKey key, ClusterRows rows, Fence fence) {
+    if (fence.holdsAll()) {
+      return Uni.createFrom()
+          .failure(
+              ApiFailure.unavailable(
+                  5,
+                  "the database may have gone back, so this service cannot tell whether a Cluster protects the object. See clusterctl restore --status"));
+    }
     return fence.hasStaleViews()
         ? Uni.createFrom()
             .failure(

@@ -1,6 +1,7 @@
 package io.clusterapi.model.waiting;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.model.recovery.DatabaseState;
 import java.util.Optional;
 
 /** The waits of paused objects. */
@@ -11,6 +12,17 @@ final class Pauses {
 
   static Optional<Wait> ofCluster(JsonNode cluster) {
     Reported paused = Reported.of(cluster, "Paused");
+    if (paused.reason().equals(DatabaseState.REASON)) {
+      return Optional.of(
+          Wait.of(Cause.HeldAfterRestore, "All clusters are held, because the database went back")
+              .about(cluster)
+              .detail("Its latest changes may be lost, and no service changes or repairs it")
+              .since(paused.since())
+              .look(
+                  "An administrator must run %s. To see what was found"
+                      .formatted(DatabaseState.COMMAND),
+                  HELD_CLUSTERS));
+    }
     if (paused.cause() == Cause.HeldAfterRestore) {
       return Optional.of(
           Wait.of(Cause.HeldAfterRestore, "The restored management plane holds this cluster")

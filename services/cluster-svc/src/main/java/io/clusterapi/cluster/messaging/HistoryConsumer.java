@@ -10,6 +10,7 @@ import io.clusterapi.loop.messaging.DeadLetters;
 import io.clusterapi.loop.messaging.Progress;
 import io.clusterapi.loop.messaging.RecordSampler;
 import io.clusterapi.loop.messaging.SchemaLearning;
+import io.clusterapi.loop.origin.RecordFilter;
 import io.clusterapi.loop.persistence.Refusals;
 import io.clusterapi.schemas.EventCodec;
 import io.clusterapi.schemas.kafka.CrashGuard;
@@ -51,6 +52,7 @@ public class HistoryConsumer implements HealthIndicator {
   private record Read(ConsumerRecord<String, byte[]> record, Change change) {}
 
   private final RecordSampler sampler;
+  private final RecordFilter filter;
   private final HistoryWriter writer;
   private final Retention retention;
   private final DeadLetters deadLetters;
@@ -74,7 +76,9 @@ public class HistoryConsumer implements HealthIndicator {
       Leadership leadership,
       SchemaLearning schemas,
       Clock clock,
-      RecordSampler sampler) {
+      RecordSampler sampler,
+      RecordFilter filter) {
+    this.filter = filter;
     this.sampler = sampler;
     this.schemas = schemas;
     this.writer = writer;
@@ -101,7 +105,12 @@ public class HistoryConsumer implements HealthIndicator {
   @Incoming("history")
   public Uni<Void> consume(ConsumerRecords<String, byte[]> records) {
     Uni<Void> stored =
-        schemas.learn(records).replaceWith(records).emitOn(thread).chain(this::readAndStore);
+        schemas
+            .learn(records)
+            .chain(() -> filter.learn(records))
+            .replaceWith(records)
+            .emitOn(thread)
+            .chain(this::readAndStore);
     return Uni.createFrom()
         .completionStage(() -> progress.follow(stored::subscribeAsCompletionStage));
   }
@@ -116,6 +125,9 @@ public class HistoryConsumer implements HealthIndicator {
     List<Read> batch = new ArrayList<>();
     List<Uni<Void>> steps = new ArrayList<>();
     for (ConsumerRecord<String, byte[]> record : records) {
+      if (!filter.accepts(record)) {
+        continue;
+      }
       try {
         batch.add(new Read(record, CrashGuard.ofProcess().read(record, () -> read(record))));
       } catch (RuntimeException e) {

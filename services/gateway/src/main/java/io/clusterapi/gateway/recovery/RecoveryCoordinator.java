@@ -74,6 +74,15 @@ public class RecoveryCoordinator {
     stopped = true;
   }
 
+  ServiceClient client() {
+    return client;
+  }
+
+  /** The installed services. */
+  List<Owner> services() {
+    return services;
+  }
+
   /** Asks each service for its state, after an order if there is one. Never fails. */
   Future<Answers> askAll(Optional<RecoveryState> order) {
     ObjectNode request = Mapper.json().createObjectNode();

@@ -1,0 +1,169 @@
+package io.clusterapi.gateway.recovery;
+
+import io.clusterapi.http.InternalCall;
+import io.clusterapi.http.ServiceClient;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.Owner;
+import io.clusterapi.model.recovery.DatabaseOrder;
+import io.clusterapi.model.recovery.DatabaseOrder.Step;
+import io.clusterapi.model.recovery.DatabaseState;
+import io.quarkus.runtime.ShutdownEvent;
+import io.quarkus.runtime.StartupEvent;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpMethod;
+import jakarta.enterprise.event.Observes;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/**
+ * Tells all services when one of them has lost commits, or when none has (ADR 0097). It keeps one
+ * watch open with each. Any number of gateways may do this at once.
+ */
+@Singleton
+public class DatabaseCoordinator {
+  private static final Duration BETWEEN_WATCHES = Duration.ofMillis(50);
+  private static final Duration RETRY = Duration.ofSeconds(2);
+
+  /**
+   * The answers of all services.
+   *
+   * @param older the services whose release has no such check; nobody waits for them
+   */
+  record Answers(Map<String, DatabaseState> states, Set<String> silent, Set<String> older) {}
+
+  private final Vertx vertx;
+  private final ServiceClient client;
+  private final List<Owner> services;
+
+  /** A service restarts right after it has found a loss, and the others must not wait for that. */
+  private final Map<String, DatabaseState> lastKnown = new ConcurrentHashMap<>();
+
+  private boolean coordinating;
+  private boolean again;
+  private volatile boolean stopped;
+
+  DatabaseCoordinator(Vertx vertx, RecoveryCoordinator kafka) {
+    this.vertx = vertx;
+    this.client = kafka.client();
+    this.services = kafka.services();
+  }
+
+  void start(@Observes StartupEvent event) {
+    services.forEach(service -> watch(service, null));
+  }
+
+  void stop(@Observes ShutdownEvent event) {
+    stopped = true;
+  }
+
+  /** Gives each service its order. Never fails. */
+  Future<Answers> askAll(Function<String, DatabaseOrder> orders) {
+    Map<String, Future<Optional<DatabaseState>>> asked = new TreeMap<>();
+    services.forEach(
+        one -> asked.put(one.service(), call(client, one, orders.apply(one.service()))));
+    return Future.join(List.copyOf(asked.values()))
+        .transform(all -> Future.succeededFuture(collect(asked)));
+  }
+
+  Future<Answers> readAll() {
+    return askAll(service -> DatabaseOrder.of(Step.Read));
+  }
+
+  private static Answers collect(Map<String, Future<Optional<DatabaseState>>> asked) {
+    Answers answers = new Answers(new TreeMap<>(), new TreeSet<>(), new TreeSet<>());
+    asked.forEach(
+        (name, answer) -> {
+          if (answer.failed()) {
+            answers.silent().add(name);
+          } else if (answer.result().isPresent()) {
+            answers.states().put(name, answer.result().get());
+          } else {
+            answers.older().add(name);
+          }
+        });
+    return answers;
+  }
+
+  private void watch(Owner service, DatabaseState seen) {
+    call(
+            client.waiting(DatabaseState.WATCH.plusSeconds(10).toMillis()),
+            service,
+            new DatabaseOrder(Step.Watch, "", Map.of(), seen))
+        .onSuccess(
+            state -> {
+              if (!lastKnown.values().stream().allMatch(DatabaseState::needsNothing)) {
+                coordinate();
+              }
+              later(
+                  state.isPresent() ? BETWEEN_WATCHES : DatabaseState.WATCH,
+                  () -> watch(service, state.orElse(null)));
+            })
+        .onFailure(failure -> later(RETRY, () -> watch(service, null)));
+  }
+
+  private synchronized void coordinate() {
+    again = coordinating;
+    if (!coordinating) {
+      coordinating = true;
+      readAll().compose(this::giveOrders).onComplete(done -> finish());
+    }
+  }
+
+  private synchronized void finish() {
+    coordinating = false;
+    if (again) {
+      coordinate();
+    }
+  }
+
+  private Future<?> giveOrders(Answers answers) {
+    Map<String, DatabaseState> silent = new TreeMap<>();
+    answers.silent().forEach(name -> silent.put(name, lastKnown.get(name)));
+    Map<String, DatabaseOrder> orders = DatabaseOrder.next(answers.states(), silent);
+    return Future.join(
+        services.stream()
+            .filter(one -> orders.containsKey(one.service()))
+            .map(one -> call(client, one, orders.get(one.service())))
+            .toList());
+  }
+
+  private void later(Duration pause, Runnable work) {
+    if (!stopped) {
+      vertx.setTimer(pause.toMillis(), timer -> work.run());
+    }
+  }
+
+  /** Empty for a service of an older release. */
+  private Future<Optional<DatabaseState>> call(
+      ServiceClient sender, Owner service, DatabaseOrder order) {
+    return sender
+        .send(
+            service,
+            HttpMethod.POST,
+            InternalCall.PATH + DatabaseState.CALL,
+            Map.of("Content-Type", "application/json"),
+            Mapper.toBytes(Mapper.valueToTree(order)))
+        .compose(
+            reply -> {
+              if (reply.code() == 404) {
+                lastKnown.remove(service.service());
+                return Future.succeededFuture(Optional.empty());
+              }
+              if (!reply.ok()) {
+                return Future.failedFuture("it answered " + reply.code());
+              }
+              DatabaseState state = Mapper.value(reply.body(), DatabaseState.class);
+              lastKnown.put(service.service(), state);
+              return Future.succeededFuture(Optional.of(state));
+            });
+  }
+}
