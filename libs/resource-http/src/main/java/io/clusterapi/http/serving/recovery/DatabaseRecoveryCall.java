@@ -1,4 +1,4 @@
-package io.clusterapi.http.recovery;
+package io.clusterapi.http.serving.recovery;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
