@@ -279,7 +279,8 @@ class EveryCauseTest extends CommandTest {
         .put("lastTransitionTime", "2026-01-01T" + gone + "Z");
 
     Wait wait = find(objects, Instant.parse("2026-01-01T12:00:00Z"));
-    assertThat(RESTORES.matcher(wait.next()).find()).isEqualTo(offered);
+    assertThat(wait.next().stream().anyMatch(step -> RESTORES.matcher(step.command()).find()))
+        .isEqualTo(offered);
   }
 
   private static JsonNode findCase(Cause cause) {
