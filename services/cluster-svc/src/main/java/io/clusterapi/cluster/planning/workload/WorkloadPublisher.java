@@ -174,10 +174,12 @@ public final class WorkloadPublisher implements ClusterPlanner {
   private static NodeObserved nodeRecord(Cluster cluster, NodeObservation node) {
     Map<String, String> conditions = new TreeMap<>();
     Map<String, Instant> since = new TreeMap<>();
+    Map<String, String> reasons = new TreeMap<>();
     node.conditions()
         .forEach(
             (type, condition) -> {
               conditions.put(type, condition.status());
+              put(reasons, type, condition.reason());
               if (!condition.since().isEmpty()) {
                 since.put(type, Instant.parse(condition.since()));
               }
@@ -202,6 +204,7 @@ public final class WorkloadPublisher implements ClusterPlanner {
         .setReadyMessage(node.ready().message())
         .setConditions(conditions)
         .setConditionsSince(since)
+        .setConditionReasons(reasons)
         .setAddresses(
             node.addresses().stream()
                 .map(
