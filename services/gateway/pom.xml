@@ -23,7 +23,6 @@
     <!-- The host cluster, and the expressions of its admission policies. -->
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-host-client</artifactId></dependency>
     <dependency><groupId>dev.cel</groupId><artifactId>cel</artifactId></dependency>
-    <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId></dependency>
     <!-- OpenID Connect tokens: their signatures and the issuer's keys. -->
     <dependency><groupId>org.bitbucket.b_c</groupId><artifactId>jose4j</artifactId></dependency>
     <!-- The messages of the OAuth flows. -->

@@ -36,6 +36,9 @@ public final class Budget {
   private final long maxWork;
   private final String holder;
 
+  /** Also pays for the work of this budget; null if there is none. */
+  private final Budget whole;
+
   public Budget() {
     this(MAX_WORK, "one Cluster or class");
   }
@@ -45,13 +48,27 @@ public final class Budget {
    * @param holder what shares the budget, for the message
    */
   public Budget(long maxWork, String holder) {
+    this(maxWork, holder, null);
+  }
+
+  private Budget(long maxWork, String holder, Budget whole) {
     this.maxWork = maxWork;
     this.holder = holder;
+    this.whole = whole;
+  }
+
+  /** A smaller budget whose work counts against this one too. */
+  public Budget part(long maxPart, String partHolder) {
+    return new Budget(maxPart, partHolder, this);
   }
 
   /** Counts work. After the limit is exceeded, every further call fails too. */
   public void spend(long units) {
-    work += Math.min(Math.max(0, units), maxWork + 1);
+    long counted = Math.min(Math.max(0, units), maxWork + 1);
+    work += counted;
+    if (whole != null) {
+      whole.spend(counted);
+    }
     if (isSpent()) {
       throw new LimitExceeded(
           "exceeds the limit of %d million units of work for %s; use fewer or shorter loops"

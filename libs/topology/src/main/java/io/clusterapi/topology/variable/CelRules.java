@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.cel.common.types.CelKind;
 import io.clusterapi.model.schema.FieldError;
+import io.clusterapi.topology.cel.CelFailure;
 import io.clusterapi.topology.limit.Budget;
 import io.clusterapi.topology.limit.LimitExceeded;
 import java.util.ArrayList;
@@ -105,7 +106,7 @@ final class CelRules {
         return Optional.of(new Violation(message, fixed));
       }
       return Optional.of(new Violation(fixed, fixed));
-    } catch (CelExpressions.EvaluationFailed e) {
+    } catch (CelFailure e) {
       String problem = "the rule " + expression + " cannot be evaluated";
       return Optional.of(new Violation(problem + ": " + e.getMessage(), problem));
     } catch (LimitExceeded e) {

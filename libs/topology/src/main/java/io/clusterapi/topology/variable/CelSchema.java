@@ -9,6 +9,7 @@ import dev.cel.common.types.ListType;
 import dev.cel.common.types.MapType;
 import dev.cel.common.types.SimpleType;
 import dev.cel.common.types.StructType;
+import io.clusterapi.topology.cel.CelFailure;
 import io.clusterapi.topology.limit.Budget;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -168,7 +169,7 @@ final class CelSchema implements CelTypeProvider {
     }
     try {
       return CelExpressions.evaluate(CONVERSIONS.get(format), Map.of("self", text), budget);
-    } catch (CelExpressions.EvaluationFailed e) {
+    } catch (CelFailure e) {
       return text; // A rule that uses the text as a time fails with its own message.
     }
   }

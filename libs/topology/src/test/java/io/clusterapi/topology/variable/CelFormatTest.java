@@ -3,6 +3,7 @@ package io.clusterapi.topology.variable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterapi.topology.cel.CelFailure;
 import io.clusterapi.topology.limit.Budget;
 import io.clusterapi.topology.limit.LimitExceeded;
 import java.util.Map;
@@ -20,8 +21,7 @@ class CelFormatTest {
   @ParameterizedTest
   @ValueSource(strings = {"'%s %s'.format([self])", "'%d'.format([self])", "'%'.format([1])"})
   void aClauseWithoutAFittingValueFails(String expression) {
-    assertThatThrownBy(() -> evaluate(expression))
-        .isInstanceOf(CelExpressions.EvaluationFailed.class);
+    assertThatThrownBy(() -> evaluate(expression)).isInstanceOf(CelFailure.class);
   }
 
   @Test
@@ -32,7 +32,7 @@ class CelFormatTest {
     assertThatThrownBy(() -> evaluate(doubling)).isInstanceOf(LimitExceeded.class);
   }
 
-  private static Object evaluate(String expression) throws CelExpressions.EvaluationFailed {
+  private static Object evaluate(String expression) throws CelFailure {
     return CelExpressions.evaluate(expression, Map.of("self", "$1"), new Budget());
   }
 }

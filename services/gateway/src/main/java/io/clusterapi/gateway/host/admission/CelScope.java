@@ -3,12 +3,12 @@ package io.clusterapi.gateway.host.admission;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.NullValue;
-import dev.cel.common.CelValidationException;
-import dev.cel.runtime.CelEvaluationException;
-import io.clusterapi.gateway.access.HostAuthorizer;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.topology.cel.BoundedCel;
+import io.clusterapi.topology.cel.CelFailure;
+import io.clusterapi.topology.limit.Budget;
+import io.clusterapi.topology.limit.LimitExceeded;
 import java.util.AbstractMap;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -16,16 +16,11 @@ import java.util.Set;
 
 /** The variables of admission expressions, and the budget for evaluating them. Not thread-safe. */
 final class CelScope {
-  /**
-   * Kubernetes' limit for a single expression. A step costs 1, and so do ten items or characters.
-   */
-  private static final long EXPRESSION_BUDGET = 1_000_000;
+  /** Kubernetes' limit for a single expression: a million steps. */
+  private static final long EXPRESSION_BUDGET = 1_000_000L * Budget.STEP;
 
   /** The limit for a webhook's conditions, or for a binding with all its params. */
-  private static final long TOTAL_BUDGET = 5_000_000;
-
-  /** As in Kubernetes. */
-  private static final long AUTHORIZER_COST = 350_000;
+  private static final long TOTAL_BUDGET = 5 * EXPRESSION_BUDGET;
 
   /** An expression has no result. */
   static final class Failure extends RuntimeException {
@@ -36,10 +31,6 @@ final class CelScope {
     }
   }
 
-  private static final class Budget {
-    long spent;
-  }
-
   private final Map<String, Object> values;
   private final Budget total;
 
@@ -47,7 +38,7 @@ final class CelScope {
    * @param request an AdmissionRequest with its objects
    */
   CelScope(ObjectNode request, CelAuthorizer authorizer) {
-    this(new HashMap<>(), new Budget());
+    this(new HashMap<>(), new Budget(TOTAL_BUDGET, "one request"));
     ObjectNode attributes = Mapper.json().createObjectNode().setAll(request);
     values.put("object", toCel(attributes.remove("object")));
     values.put("oldObject", toCel(attributes.remove("oldObject")));
@@ -96,40 +87,21 @@ final class CelScope {
   }
 
   Object evaluate(String expression) {
-    Budget own = new Budget();
     try {
-      Object result =
-          KubernetesCel.compile(expression).trace(values, (step, value) -> spend(own, cost(value)));
-      // An operator such as || may have hidden the end of the budget.
-      spend(own, 0);
-      return result;
-    } catch (CelValidationException invalid) {
-      throw failure(
-          expression,
-          "the gateway cannot compile it: " + firstLine(invalid).replaceFirst("^ERROR: ", ""));
-    } catch (CelEvaluationException | Failure error) {
+      return compile(expression).evaluate(values, total.part(EXPRESSION_BUDGET, "one expression"));
+    } catch (LimitExceeded limit) {
+      throw failure(expression, "it costs too much: " + limit.getMessage());
+    } catch (CelFailure error) {
       throw failure(expression, firstLine(error));
     }
   }
 
-  private void spend(Budget own, long cost) {
-    own.spent += cost;
-    total.spent += cost;
-    if (own.spent > EXPRESSION_BUDGET || total.spent > TOTAL_BUDGET) {
-      throw new Failure(
-          "the cost exceeds the limit of %d for an expression or %d for a request"
-              .formatted(EXPRESSION_BUDGET, TOTAL_BUDGET));
+  private static BoundedCel.Program compile(String expression) {
+    try {
+      return KubernetesCel.compile(expression);
+    } catch (CelFailure invalid) {
+      throw failure(expression, "the gateway cannot compile it: " + invalid.getMessage());
     }
-  }
-
-  private static long cost(Object value) {
-    if (value instanceof String text) {
-      return 1L + text.length() / 10;
-    }
-    if (value instanceof Collection<?> items) {
-      return 1L + items.size() / 10;
-    }
-    return value instanceof HostAuthorizer.Decision ? AUTHORIZER_COST : 1;
   }
 
   private static Failure failure(String expression, String problem) {

@@ -1,30 +1,21 @@
 package io.clusterapi.gateway.host.admission;
 
-import com.google.re2j.Matcher;
-import com.google.re2j.Pattern;
-import dev.cel.bundle.Cel;
 import dev.cel.bundle.CelBuilder;
-import dev.cel.bundle.CelFactory;
-import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.CelFunctionDecl;
-import dev.cel.common.CelOptions;
 import dev.cel.common.CelOverloadDecl;
-import dev.cel.common.CelValidationException;
 import dev.cel.common.types.CelType;
 import dev.cel.common.types.ListType;
 import dev.cel.common.types.SimpleType;
 import dev.cel.extensions.CelExtensions;
-import dev.cel.parser.CelStandardMacro;
-import dev.cel.runtime.CelEvaluationException;
 import dev.cel.runtime.CelFunctionBinding;
 import dev.cel.runtime.CelFunctionOverload;
-import dev.cel.runtime.CelRuntime;
 import io.clusterapi.gateway.access.HostAuthorizer.Decision;
-import java.util.ArrayList;
+import io.clusterapi.topology.cel.BoundedCel;
+import io.clusterapi.topology.cel.CelFailure;
+import io.clusterapi.topology.limit.Budget;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 
 /**
@@ -32,54 +23,23 @@ import java.util.stream.IntStream;
  * expressions and the authorizer. The class loads with the first expression.
  */
 final class KubernetesCel {
-  private static final int MAX_CACHED_PROGRAMS = 1_000;
+  /** As in Kubernetes, a call of the authorizer costs as much as 350,000 steps. */
+  private static final long AUTHORIZER_COST = 350_000L * Budget.STEP;
+
   private static final CelType LIST = ListType.create(SimpleType.DYN);
-  private static final CelOptions OPTIONS =
-      CelOptions.current()
-          .enableHeterogeneousNumericComparisons(true)
-          .comprehensionMaxIterations(1_000_000)
-          .build();
-  private static final Cel CEL = build();
-  private static final Map<String, CelRuntime.Program> PROGRAMS = new ConcurrentHashMap<>();
+  private static final BoundedCel CEL = build();
 
   private KubernetesCel() {}
 
-  static CelRuntime.Program compile(String expression)
-      throws CelValidationException, CelEvaluationException {
-    CelRuntime.Program program = PROGRAMS.get(expression);
-    if (program == null) {
-      CelAbstractSyntaxTree tree = CEL.compile(expression).getAst();
-      if (tree.getReferenceMap().values().stream()
-          .anyMatch(used -> used.overloadIds().contains("lists_range"))) {
-        throw new CelScope.Failure(
-            "the gateway cannot compile it: lists.range would exceed the cost budget");
-      }
-      program = CEL.createProgram(tree);
-      if (PROGRAMS.size() >= MAX_CACHED_PROGRAMS) {
-        PROGRAMS.clear();
-      }
-      PROGRAMS.put(expression, program);
-    }
-    return program;
+  static BoundedCel.Program compile(String expression) throws CelFailure {
+    return CEL.compile(expression);
   }
 
-  private static Cel build() {
+  private static BoundedCel build() {
     CelBuilder cel =
-        CelFactory.standardCelBuilder()
-            .setOptions(OPTIONS)
-            .setStandardMacros(CelStandardMacro.STANDARD_MACROS)
-            .addCompilerLibraries(
-                CelExtensions.optional(),
-                CelExtensions.strings(),
-                CelExtensions.sets(OPTIONS),
-                CelExtensions.comprehensions(),
-                CelExtensions.lists())
-            .addRuntimeLibraries(
-                CelExtensions.optional(),
-                CelExtensions.strings(),
-                CelExtensions.sets(OPTIONS),
-                CelExtensions.comprehensions(),
-                CelExtensions.lists());
+        BoundedCel.builder()
+            .addCompilerLibraries(CelExtensions.comprehensions())
+            .addRuntimeLibraries(CelExtensions.comprehensions());
     for (String variable :
         List.of(
             "object",
@@ -93,9 +53,8 @@ final class KubernetesCel {
       cel.addVar(variable, SimpleType.DYN);
     }
     addLists(cel);
-    addRegularExpressions(cel);
     addAuthorizer(cel);
-    return cel.build();
+    return new BoundedCel(cel, Map.of("check", AUTHORIZER_COST));
   }
 
   private static void addLists(CelBuilder cel) {
@@ -126,27 +85,6 @@ final class KubernetesCel {
         SimpleType.INT,
         List.of(List.class, Object.class),
         args -> (long) ((List<?>) args[0]).lastIndexOf(args[1]));
-  }
-
-  private static void addRegularExpressions(CelBuilder cel) {
-    addMethod(
-        cel,
-        "find",
-        SimpleType.STRING,
-        List.of(String.class, String.class),
-        args -> findAll(args[0], args[1], 1).stream().findFirst().orElse(""));
-    addMethod(
-        cel,
-        "findAll",
-        LIST,
-        List.of(String.class, String.class),
-        args -> findAll(args[0], args[1], -1));
-    addMethod(
-        cel,
-        "findAll",
-        LIST,
-        List.of(String.class, String.class, Long.class),
-        args -> findAll(args[0], args[1], (Long) args[2]));
   }
 
   private static void addAuthorizer(CelBuilder cel) {
@@ -203,8 +141,7 @@ final class KubernetesCel {
   }
 
   private static CelType typeOf(Class<?> type) {
-    return Map.<Class<?>, CelType>of(
-            List.class, LIST, String.class, SimpleType.STRING, Long.class, SimpleType.INT)
+    return Map.<Class<?>, CelType>of(List.class, LIST, String.class, SimpleType.STRING)
         .getOrDefault(type, SimpleType.DYN);
   }
 
@@ -223,17 +160,5 @@ final class KubernetesCel {
   @SuppressWarnings("unchecked") // Items of different types end with an error of the expression.
   private static int compare(Object left, Object right) {
     return ((Comparable<Object>) left).compareTo(right);
-  }
-
-  /**
-   * @param limit negative for all matches
-   */
-  private static List<String> findAll(Object text, Object pattern, long limit) {
-    Matcher matcher = Pattern.compile((String) pattern).matcher((String) text);
-    List<String> found = new ArrayList<>();
-    while (found.size() != limit && matcher.find()) {
-      found.add(matcher.group());
-    }
-    return found;
   }
 }

@@ -12,6 +12,7 @@ import io.clusterapi.model.Mapper;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -65,12 +66,38 @@ class CelScopeTest {
   void aCostlyExpressionEndsAtItsBudget(String expression) {
     assertThatThrownBy(() -> scope(2_000).holds(expression))
         .isInstanceOf(CelScope.Failure.class)
-        .hasMessageContaining("the cost exceeds");
+        .hasMessageContaining("it costs too much");
   }
 
   @Test
   void noExpressionAllocatesAListOfAnySize() {
     assertThatThrownBy(() -> scope(0).holds("lists.range(2000000000).size() > 0"))
-        .hasMessageContaining("cannot compile");
+        .hasMessageContaining("it costs too much");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"matches(%s)", "find(%s) == ''", "findAll(%s) == []"})
+  @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void aPatternThatWouldCompileForeverIsRejected(String call) {
+    String expression = "object.metadata.name." + call.formatted("r'(?i)[\\x{80}-\\x{FFFF}]'");
+
+    assertThatThrownBy(() -> scope(0).holds(expression))
+        .hasMessageContaining("cannot ignore the case");
+  }
+
+  @Test
+  void aLargeObjectMayBeComparedWithNullAndAskedForAKey() {
+    assertThat(scope(100_000).holds("object != null && 'items' in object")).isTrue();
+  }
+
+  @Test
+  void theAuthorizerAndAllExpressionsOfARequestShareTheLimits() {
+    String check = "authorizer.requestResource.check('approve').allowed()";
+    CelScope scope = scope(0);
+
+    assertThatThrownBy(() -> scope.holds(String.join(" && ", check, check, check)))
+        .hasMessageContaining("for one expression");
+    assertThatThrownBy(() -> IntStream.range(0, 15).forEach(i -> scope.holds(check)))
+        .hasMessageContaining("for one request");
   }
 }

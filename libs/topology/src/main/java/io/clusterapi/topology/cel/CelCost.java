@@ -1,6 +1,7 @@
-package io.clusterapi.topology.variable;
+package io.clusterapi.topology.cel;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.NullValue;
 import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.ast.CelExpr;
 import dev.cel.common.navigation.CelNavigableAst;
@@ -48,12 +49,14 @@ final class CelCost implements CelEvaluationListener {
   record Call(long id, String function, List<Long> operandIds) {}
 
   private final Map<Long, Call> callsByLastOperand;
+  private final Map<String, Long> functionCosts;
   private final Budget budget;
   private final Map<Long, Object> values = new HashMap<>();
   private Call running;
   private LimitExceeded exceeded;
 
-  CelCost(Map<Long, Call> callsByLastOperand, Budget budget) {
+  CelCost(Map<Long, Call> callsByLastOperand, Map<String, Long> functionCosts, Budget budget) {
+    this.functionCosts = functionCosts;
     this.callsByLastOperand = callsByLastOperand;
     this.budget = budget;
   }
@@ -105,6 +108,11 @@ final class CelCost implements CelEvaluationListener {
   private void spendOn(String function, List<Object> operands) {
     long first = Budget.shallowSize(operands.get(0));
     long second = operands.size() > 1 ? Budget.shallowSize(operands.get(1)) : 0;
+    budget.spend(functionCosts.getOrDefault(function, 0L));
+    if (readsOneValue(function, operands)) {
+      budget.spend(first + second);
+      return;
+    }
     if (SHALLOW.contains(function)) {
       if (function.equals("_+_")) {
         budget.allocate(first + second + bytesIn(operands));
@@ -132,6 +140,12 @@ final class CelCost implements CelEvaluationListener {
                       + 2
                           * BoundedPattern.spendOnCompilation(
                               String.valueOf(operands.get(1)), budget)));
+      case "find", "findAll" -> {
+        if (operands.get(0) instanceof String text && operands.get(1) instanceof String pattern) {
+          long limit = operands.size() > 2 && operands.get(2) instanceof Long given ? given : -1;
+          CelPatterns.spendOnSearch(text, pattern, function.equals("find") ? 1 : limit, budget);
+        }
+      }
       case "split" -> budget.allocate(size + Budget.NODE * countMatches(operands));
       case "replace" ->
           budget.allocate(size + Budget.shallowSize(operands.get(2)) * countMatches(operands));
@@ -141,6 +155,15 @@ final class CelCost implements CelEvaluationListener {
         budget.spend(4 * size);
       }
     }
+  }
+
+  /** A test for null or for a key costs the same in an object of any size. */
+  private static boolean readsOneValue(String function, List<Object> operands) {
+    return switch (function) {
+      case "_==_", "_!=_" -> operands.contains(NullValue.NULL_VALUE);
+      case "@in" -> operands.get(0) instanceof String && operands.get(1) instanceof Map;
+      default -> false;
+    };
   }
 
   private static long bytesIn(List<Object> operands) {
