@@ -79,8 +79,8 @@ public class MachineSpec {
     public Integer nodeVolumeDetachTimeoutSeconds;
 
     @JsonPropertyDescription(
-        "Maximum time for deleting the Node after the Machine is deleted, in seconds; with 0 there"
-            + " is no limit. Default 10.")
+        "Maximum time for deleting the Node, in seconds from the first attempt; with 0 there is no"
+            + " limit. Default 10.")
     @Min(0)
     public Integer nodeDeletionTimeoutSeconds;
   }

@@ -105,5 +105,9 @@ public class MachineStatus {
     @JsonPropertyDescription("Start of the wait for pre-terminate hooks.")
     @Format("date-time")
     public String waitForPreTerminateHookStartTime;
+
+    @JsonPropertyDescription("Start of the deletion of the Node, from which its timeout counts.")
+    @Format("date-time")
+    public String nodeDeletionStartTime;
   }
 }

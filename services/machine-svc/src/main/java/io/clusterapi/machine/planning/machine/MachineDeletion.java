@@ -358,22 +358,26 @@ public final class MachineDeletion {
     Machine machine = scope.object();
     MachineMemory memory = scope.memory();
     Operation deletion = scope.operation(DELETE_NODE);
-    Instant deadline = nodeDeadline(machine);
-    // Deleting the host may already take longer than the timeout, so the deletion of the Node is
-    // always tried.
-    boolean late =
-        deadline != null
-            && (!scope.now().isBefore(deadline) || isDeletionInFuture(machine, scope.now()));
     boolean retrying =
         deletion.state().map(state -> state.phase() == OperationState.Phase.RETRYING).orElse(false);
-    if (deletion.hasEnded() || (late && retrying && wasTriedLongEnough(memory, scope.now()))) {
+    Instant begun =
+        deletion.isUnderWay() ? Instant.ofEpochMilli(memory.nodeDeletionBegunAt()) : scope.now();
+    Optional<Instant> deadline = nodeTimeout(machine).map(begun::plus);
+    // A start in the future means that the clock was set back. Waiting could take an hour.
+    boolean late =
+        deadline.isPresent()
+            && (!scope.now().isBefore(deadline.get()) || scope.now().isBefore(begun));
+    if (deletion.hasEnded() || (late && retrying)) {
       deletion.forget();
       scope.remember(memory.withNodeDeleted(true));
       return;
     }
-    if (deadline != null && !late) {
-      scope.wakeAt(deadline);
+    deadline.filter(any -> !late).ifPresent(scope::wakeAt);
+    MachineStatus status = machine.getStatus();
+    if (status.deletion == null) {
+      status.deletion = new MachineStatus.Deletion();
     }
+    status.deletion.nodeDeletionStartTime = begun.truncatedTo(ChronoUnit.SECONDS).toString();
     deletion.begin(
         nodeRequest(machine)
             .put("uid", memory.node().uid())
@@ -385,25 +389,14 @@ public final class MachineDeletion {
     }
   }
 
-  // A start in the future means that the clock was set back.
-  private static boolean wasTriedLongEnough(MachineMemory memory, Instant now) {
-    Instant begun = Instant.ofEpochMilli(memory.nodeDeletionBegunAt());
-    return now.isBefore(begun) || !now.isBefore(begun.plus(MIN_NODE_DELETION_TIME));
-  }
-
-  // The clock was set back. Waiting for the old time could take an hour.
-  private static boolean isDeletionInFuture(Machine machine, Instant now) {
-    return now.isBefore(Instant.parse(machine.getMetadata().getDeletionTimestamp()));
-  }
-
-  /** The end of the Node's deletion timeout, counted as upstream counts it; null for no timeout. */
-  private static Instant nodeDeadline(Machine machine) {
+  /** How long the deletion of the Node is tried, from its start; empty for no limit. */
+  private static Optional<Duration> nodeTimeout(Machine machine) {
     MachineSpec.Deletion wanted = machine.getSpec().deletion;
     Integer seconds = wanted == null ? null : wanted.nodeDeletionTimeoutSeconds;
     int limit = seconds == null ? NODE_DELETION_SECONDS : seconds;
     return limit == 0
-        ? null
-        : Instant.parse(machine.getMetadata().getDeletionTimestamp()).plusSeconds(limit);
+        ? Optional.empty()
+        : Optional.of(Duration.ofSeconds(Math.max(limit, MIN_NODE_DELETION_TIME.toSeconds())));
   }
 
   static ObjectNode nodeRequest(Machine machine) {

@@ -75,7 +75,7 @@ class MachineDeletionTest extends MachineFixture {
     world.cluster.reconcile();
     world.cluster.succeed(uid() + "/drain-node", "{}");
     world.cluster.reconcile();
-    // Clouds take minutes; nodeDeletionTimeoutSeconds is 10 from the Machine's deletion on.
+    // Clouds take minutes; nodeDeletionTimeoutSeconds is 10.
     world.cluster.advance(Duration.ofMinutes(3));
     world.hostGone("m");
     world.cluster.reconcile();
@@ -87,6 +87,32 @@ class MachineDeletionTest extends MachineFixture {
     assertThat(world.machines()).isNotEmpty();
     world.cluster.advance(Duration.ofSeconds(30));
     world.cluster.stumble(uid() + "/delete-node", "Unreachable", "no answer");
+    world.cluster.reconcile();
+    assertThat(world.machines()).isEmpty();
+  }
+
+  @Test
+  void theTimeoutOfANodesDeletionCountsFromItsStart() {
+    Machine machine = running();
+    machine.getSpec().deletion = new MachineSpec.Deletion();
+    machine.getSpec().deletion.nodeDeletionTimeoutSeconds = 120;
+    world.cluster.delete(world.cluster.put(machine));
+    world.cluster.reconcile();
+    world.cluster.succeed(uid() + "/drain-node", NodeDrain.DETACHED);
+    world.cluster.reconcile();
+    world.cluster.advance(Duration.ofMinutes(3));
+    world.hostGone("m");
+    world.cluster.reconcile();
+    world.bootstrapGone("m");
+    world.cluster.reconcile();
+    Instant start = world.cluster.now();
+    world.cluster.stumble(uid() + "/delete-node", "Unreachable", "no answer");
+
+    world.cluster.advance(Duration.ofSeconds(119));
+    assertThat(world.cluster.reconcile().nextWake()).contains(start.plusSeconds(120));
+    assertThat(world.machine("m").getStatus().deletion.nodeDeletionStartTime)
+        .isEqualTo(start.toString());
+    world.cluster.advance(Duration.ofSeconds(1));
     world.cluster.reconcile();
     assertThat(world.machines()).isEmpty();
   }
