@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.core.util.Separators;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.model.core.InlineTemplate;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -153,7 +154,8 @@ public final class ProviderPolicy {
   private static boolean shows(JsonNode object, String sign) {
     String kind = object.path("kind").asText();
     if (Character.isUpperCase(sign.charAt(0))) {
-      return kind.equals(sign) || kind.equals(sign + "Template");
+      List<String> kinds = InlineTemplate.kindsIn(object);
+      return kinds.contains(sign) || kinds.contains(sign + "Template");
     }
     List<String> pair = List.of(sign.split("=", 2));
     if (kind.equals("ClusterClass")) {

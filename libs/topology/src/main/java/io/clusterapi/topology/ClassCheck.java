@@ -140,12 +140,12 @@ public final class ClassCheck {
   private static boolean selectsInEveryCluster(ClusterClassSpec spec, PatchSelector selector) {
     List<TemplateRef> templates = new ArrayList<>();
     if (Boolean.TRUE.equals(selector.matchResources.infrastructureCluster)) {
-      templates.add(spec.infrastructure.templateRef);
+      templates.add(spec.infrastructure.source());
     }
     if (Boolean.TRUE.equals(selector.matchResources.controlPlane)) {
-      templates.add(spec.controlPlane.templateRef);
+      templates.add(spec.controlPlane.source());
       if (spec.controlPlane.machineInfrastructure != null) {
-        templates.add(spec.controlPlane.machineInfrastructure.templateRef);
+        templates.add(spec.controlPlane.machineInfrastructure.source());
       }
     }
     return templates.stream()

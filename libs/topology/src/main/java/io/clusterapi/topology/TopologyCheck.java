@@ -74,7 +74,7 @@ public final class TopologyCheck {
     JsonNode annotations = cluster.path("metadata").path("annotations");
     boolean undoing =
         annotations.path(TopologyLabels.UNDO_UPGRADE).asText().equals(version)
-            && spec.controlPlane.templateRef.kind.equals("KubeadmControlPlaneTemplate")
+            && spec.controlPlane.source().kind.equals("KubeadmControlPlaneTemplate")
             && mayCorrectVersion(cluster, existing)
             && parse(version).isLowerThan(parse(version(existing.orElseThrow())));
     if (!undoing && !annotations.has(TopologyLabels.SKIP_VERSION_CHECK)) {
@@ -140,7 +140,7 @@ public final class TopologyCheck {
             FieldError.forbidden(
                 PATH + "controlPlane." + field,
                 "must not be set: the class's "
-                    + spec.controlPlane.templateRef.kind
+                    + spec.controlPlane.source().kind
                     + " creates a control plane without Machines"));
       }
     }
@@ -149,8 +149,8 @@ public final class TopologyCheck {
   /** A Cluster keeps its infrastructure and control plane when it moves to another class. */
   private static void checkKinds(
       ObjectNode cluster, ClusterClassSpec spec, List<FieldError> errors) {
-    checkKind(cluster, "infrastructureRef", spec.infrastructure.templateRef.kind, errors);
-    checkKind(cluster, "controlPlaneRef", spec.controlPlane.templateRef.kind, errors);
+    checkKind(cluster, "infrastructureRef", spec.infrastructure.source().kind, errors);
+    checkKind(cluster, "controlPlaneRef", spec.controlPlane.source().kind, errors);
   }
 
   private static void checkKind(

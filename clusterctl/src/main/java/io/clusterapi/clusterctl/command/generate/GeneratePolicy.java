@@ -8,6 +8,7 @@ import io.clusterapi.clusterctl.generate.PolicyNotes;
 import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.ProviderDescriptor;
 import io.clusterapi.model.ProviderPolicy;
+import io.clusterapi.model.core.InlineTemplate;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.ManifestInvalid;
 import io.clusterapi.model.manifest.ManifestObject;
@@ -186,7 +187,8 @@ final class GeneratePolicy implements Runnable {
 
   private static List<String> providers(List<ObjectNode> objects) {
     return objects.stream()
-        .flatMap(object -> ProviderCatalog.ofKind(kind(object)).stream())
+        .flatMap(object -> InlineTemplate.kindsIn(object).stream())
+        .flatMap(kind -> ProviderCatalog.ofKind(kind).stream())
         .map(ProviderDescriptor::name)
         .distinct()
         .toList();

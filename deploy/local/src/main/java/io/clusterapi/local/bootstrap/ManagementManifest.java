@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.local.cluster.Bundle;
 import io.clusterapi.model.ProviderCatalog;
+import io.clusterapi.model.core.InlineTemplate;
 import io.clusterapi.model.infrastructure.docker.descriptor.DockerDescriptor;
 import java.util.List;
 import java.util.Set;
@@ -41,12 +42,10 @@ public record ManagementManifest(
           "Give it a MachineDeployment with at least 1 replica.");
     }
     Set<String> infrastructures = new TreeSet<>();
-    bundle
-        .objects()
-        .forEach(
-            object ->
-                ProviderCatalog.ofKind(object.path("kind").asText())
-                    .ifPresent(provider -> infrastructures.add(provider.name())));
+    bundle.objects().stream()
+        .flatMap(object -> InlineTemplate.kindsIn(object).stream())
+        .flatMap(kind -> ProviderCatalog.ofKind(kind).stream())
+        .forEach(provider -> infrastructures.add(provider.name()));
     if (infrastructures.isEmpty()) {
       throw new Failure(
           "The manifest has no infrastructure provider objects.",

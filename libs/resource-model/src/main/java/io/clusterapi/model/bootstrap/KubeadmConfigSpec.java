@@ -106,6 +106,11 @@ public class KubeadmConfigSpec {
     @JsonPropertyDescription("Whether the content is appended to an existing file.")
     public Boolean append;
 
+    @JsonPropertyDescription(
+        "Whether cloud-init writes the file in its final stage: after it has mounted disks and"
+            + " created users, and before preKubeadmCommands. Not supported with Ignition.")
+    public Boolean defer;
+
     @JsonPropertyDescription("Content of the file.")
     @Size(min = 1, max = 10240)
     public String content;

@@ -5,6 +5,7 @@ import static io.clusterapi.model.conversion.Steps.discarded;
 import static io.clusterapi.model.conversion.Steps.dropIfEmpty;
 import static io.clusterapi.model.conversion.Steps.each;
 import static io.clusterapi.model.conversion.Steps.move;
+import static io.clusterapi.model.conversion.Steps.onlyInStorage;
 import static io.clusterapi.model.conversion.Steps.special;
 import static io.clusterapi.model.conversion.Steps.within;
 
@@ -62,8 +63,13 @@ final class ClusterClassConversion {
   static Step topology() {
     return Step.all(
         within("controlPlane", machines(), overrides()),
-        each("workers.machineDeployments", machines(), strategy(), overrides()),
-        each("workers.machinePools", pool(), overrides()),
+        each(
+            "workers.machineDeployments",
+            onlyInStorage("version"),
+            machines(),
+            strategy(),
+            overrides()),
+        each("workers.machinePools", onlyInStorage("version"), pool(), overrides()),
         each("variables", discarded("definitionFrom")),
         dropIfEmpty(
             "controlPlane",
@@ -83,6 +89,7 @@ final class ClusterClassConversion {
   private static Step template(String holder) {
     String at = holder.isEmpty() ? "" : holder + ".";
     return Step.all(
+        onlyInStorage(at + "template"),
         special(
             scope -> {
               if (scope.get(at + "ref") instanceof ObjectNode reference) {
@@ -130,6 +137,7 @@ final class ClusterClassConversion {
         move(
             "machineHealthCheck.unhealthyMachineConditions",
             "healthCheck.checks.unhealthyMachineConditions"),
+        move("machineHealthCheck.unhealthyExpressions", "healthCheck.checks.unhealthyExpressions"),
         seconds(
             "machineHealthCheck.nodeStartupTimeout",
             "healthCheck.checks.nodeStartupTimeoutSeconds"),

@@ -24,6 +24,7 @@ final class MachineHealthCheckConversion {
                   each("unhealthyMachineConditions", seconds("timeout", "timeoutSeconds")),
                   move("unhealthyConditions", "checks.unhealthyNodeConditions"),
                   move("unhealthyMachineConditions", "checks.unhealthyMachineConditions"),
+                  move("unhealthyExpressions", "checks.unhealthyExpressions"),
                   seconds("nodeStartupTimeout", "checks.nodeStartupTimeoutSeconds"),
                   move("maxUnhealthy", "remediation.triggerIf.unhealthyLessThanOrEqualTo"),
                   move("unhealthyRange", "remediation.triggerIf.unhealthyInRange"),

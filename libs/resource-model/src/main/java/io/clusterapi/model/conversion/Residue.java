@@ -98,6 +98,7 @@ final class Residue {
     for (Entry entry : entries) {
       JsonNode parent = object.at(entry.path().head());
       if (!Trees.same(object.at(entry.path()), entry.found())) {
+        restoreInWorkerClass(entry, parent);
         continue;
       }
       String last = entry.path().last().getMatchingProperty();
@@ -109,6 +110,21 @@ final class Residue {
         }
       } else if (parent instanceof ArrayNode list && entry.value() != null) {
         list.set(entry.path().last().getMatchingIndex(), entry.value().deepCopy());
+      }
+    }
+  }
+
+  /** A class of workers has a name, so it is recognized after it was edited or moved. */
+  private static void restoreInWorkerClass(Entry entry, JsonNode list) {
+    if (!(entry.found() instanceof ObjectNode found)
+        || !(entry.value() instanceof ObjectNode original)
+        || !entry.path().head().toString().startsWith("/spec/workers/")
+        || !found.has("class")) {
+      return;
+    }
+    for (JsonNode element : list) {
+      if (element instanceof ObjectNode edited && found.get("class").equals(edited.get("class"))) {
+        between(found, original).restore(edited);
       }
     }
   }

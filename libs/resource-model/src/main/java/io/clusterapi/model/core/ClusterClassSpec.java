@@ -65,21 +65,31 @@ public class ClusterClassSpec {
   }
 
   public static class InfrastructureClass {
-    @JsonPropertyDescription("Template of the infrastructure.")
-    @Required
+    @JsonPropertyDescription("Reference to the infrastructure template; alternative to template.")
     public TemplateRef templateRef;
+
+    @JsonPropertyDescription(
+        "An empty infrastructure template that patches fill; alternative to templateRef.")
+    public InlineTemplate template;
 
     @JsonPropertyDescription("How the infrastructure object is named.")
     public Naming naming;
+
+    public TemplateRef source() {
+      return InlineTemplate.orReference(template, templateRef);
+    }
   }
 
   public static class ControlPlaneClass {
     @JsonPropertyDescription("Labels and annotations of the control plane and its Machines.")
     public TemplateMetadata metadata;
 
-    @JsonPropertyDescription("Template of the control plane.")
-    @Required
+    @JsonPropertyDescription("Reference to the control plane template; alternative to template.")
     public TemplateRef templateRef;
+
+    @JsonPropertyDescription(
+        "An empty control plane template that patches fill; alternative to templateRef.")
+    public InlineTemplate template;
 
     @JsonPropertyDescription("Infrastructure machine template of the control plane.")
     public TemplateHolder machineInfrastructure;
@@ -102,6 +112,10 @@ public class ClusterClassSpec {
     @Size(min = 1, max = 32)
     @ListMap("conditionType")
     public List<MachineReadinessGate> readinessGates;
+
+    public TemplateRef source() {
+      return InlineTemplate.orReference(template, templateRef);
+    }
   }
 
   @MinProperties(1)
@@ -205,9 +219,15 @@ public class ClusterClassSpec {
   }
 
   public static class TemplateHolder {
-    @JsonPropertyDescription("Reference to the template.")
-    @Required
+    @JsonPropertyDescription("Reference to the template; alternative to template.")
     public TemplateRef templateRef;
+
+    @JsonPropertyDescription("An empty template that patches fill; alternative to templateRef.")
+    public InlineTemplate template;
+
+    public TemplateRef source() {
+      return InlineTemplate.orReference(template, templateRef);
+    }
   }
 
   @MinProperties(1)
@@ -272,7 +292,7 @@ public class ClusterClassSpec {
     public Integer nodeVolumeDetachTimeoutSeconds;
 
     @JsonPropertyDescription(
-        "Maximum time to try deleting the Node after the Machine is deleted, in seconds; 0 tries"
+        "Maximum time to try deleting the Node, in seconds from the first attempt; 0 tries"
             + " forever. Default 10.")
     @Min(0)
     public Integer nodeDeletionTimeoutSeconds;

@@ -109,6 +109,11 @@ public class ClusterTopology {
     @Size(min = 1, max = 63)
     public String name;
 
+    @JsonPropertyDescription(
+        "Not supported, and rejected. Workers have the version in spec.topology.version.")
+    @Size(min = 1, max = 256)
+    public String version;
+
     @JsonPropertyDescription("Failure domains for the instances. Overrides the ClusterClass.")
     @Size(min = 1, max = 100)
     public List<@Size(min = 1, max = 256) String> failureDomains;
@@ -151,6 +156,11 @@ public class ClusterTopology {
     @Required
     @Size(min = 1, max = 63)
     public String name;
+
+    @JsonPropertyDescription(
+        "Not supported, and rejected. Workers have the version in spec.topology.version.")
+    @Size(min = 1, max = 256)
+    public String version;
 
     @JsonPropertyDescription("Failure domain of the Machines. Overrides the ClusterClass.")
     @Size(min = 1, max = 256)

@@ -46,6 +46,25 @@ public class MachineHealthCheckSpec {
     @JsonPropertyDescription("Conditions of the Machine; each of them alone makes it unhealthy.")
     @Size(min = 1, max = 100)
     public List<UnhealthyMachineCondition> unhealthyMachineConditions;
+
+    @JsonPropertyDescription("CEL expressions; each of them alone makes the Machine unhealthy.")
+    @Size(min = 1, max = 10)
+    public List<UnhealthyExpression> unhealthyExpressions;
+  }
+
+  public static class UnhealthyExpression {
+    @JsonPropertyDescription(
+        "CEL expression that is true for an unhealthy Machine. The variables machine and node have"
+            + " the methods has_condition(type, status[, reason]) and has_condition_since(type,"
+            + " status[, reason], duration). Without a Node, an expression that uses node is false.")
+    @Required
+    @Size(min = 1, max = 1024)
+    public String expression;
+
+    @JsonPropertyDescription("Shown in the Machine's condition HealthCheckSucceeded.")
+    @Required
+    @Size(min = 1, max = 256)
+    public String message;
   }
 
   public static class UnhealthyNodeCondition {

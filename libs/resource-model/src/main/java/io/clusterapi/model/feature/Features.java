@@ -60,6 +60,8 @@ public record Features(List<Feature> all) {
   private static final Feature.Values SHORT_HOUR =
       new Feature.Values("an hour of one digit", "\\d:.*");
 
+  private static final String EXPRESSIONS = ".healthCheck.checks.unhealthyExpressions";
+
   private static final List<Feature> OF_CORE =
       List.of(
           WORKER_METADATA,
@@ -85,6 +87,24 @@ public record Features(List<Feature> all) {
           Feature.kind(2, "MaintenanceWindow"),
           Feature.kind(2, "RolloutPolicy"),
           Feature.kind(2, "UpgradeCheck"),
+          Feature.field(5, "ClusterClass", "spec.infrastructure.template"),
+          Feature.field(5, "ClusterClass", "spec.controlPlane.template"),
+          Feature.field(5, "ClusterClass", "spec.controlPlane.machineInfrastructure.template"),
+          Feature.field(5, "ClusterClass", "spec.workers.machineDeployments.bootstrap.template"),
+          Feature.field(
+              5, "ClusterClass", "spec.workers.machineDeployments.infrastructure.template"),
+          Feature.field(5, "ClusterClass", "spec.workers.machinePools.bootstrap.template"),
+          Feature.field(5, "ClusterClass", "spec.workers.machinePools.infrastructure.template"),
+          Feature.field(5, "MachineHealthCheck", "spec.checks.unhealthyExpressions"),
+          Feature.field(5, "ClusterClass", "spec.controlPlane" + EXPRESSIONS),
+          Feature.field(5, "ClusterClass", "spec.workers.machineDeployments" + EXPRESSIONS),
+          Feature.field(5, "Cluster", "spec.topology.controlPlane" + EXPRESSIONS),
+          Feature.field(5, "Cluster", "spec.topology.workers.machineDeployments" + EXPRESSIONS),
+          Feature.field(5, "KubeadmConfig", "spec.files.defer"),
+          Feature.field(5, "KubeadmConfigTemplate", "spec.template.spec.files.defer"),
+          Feature.field(5, "KubeadmControlPlane", "spec.kubeadmConfigSpec.files.defer"),
+          Feature.field(
+              5, "KubeadmControlPlaneTemplate", "spec.template.spec.kubeadmConfigSpec.files.defer"),
           Feature.kind(4, "ServiceAccount"),
           Feature.kind(4, "Role"),
           Feature.kind(4, "RoleBinding"),

@@ -224,6 +224,7 @@ final class MachineWaits {
             : facts.own(Groups.CLUSTER, "MachineHealthCheck").stream()
                 .filter(any -> repair.status().isEmpty())
                 .flatMap(rule -> Reported.unmet(rule, "RemediationAllowed").stream())
+                .filter(limit -> limit.cause() == Cause.RepairBlocked)
                 .findFirst()
                 .map(limit -> wait.detail(check.sentence() + ". " + limit.sentence()));
     return blocked.map(

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.ForeignKinds;
 import io.clusterapi.model.Groups;
@@ -11,6 +12,7 @@ import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.ManagedService;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.Schemas;
 import io.clusterapi.model.admission.AdmissionRefused;
 import io.clusterapi.model.admission.gate.Admission;
 import io.clusterapi.model.conversion.Conversion;
@@ -20,6 +22,7 @@ import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.core.ContractVersionedObjectReference;
 import io.clusterapi.model.core.MachineHealthCheckSpec.TemplateRef;
 import io.clusterapi.model.core.WorkerKind;
+import io.clusterapi.model.schema.EmptyField;
 import io.clusterapi.model.schema.FieldValidation;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.topology.extension.ExternalPatches;
@@ -59,7 +62,7 @@ final class ClassTemplates {
     this.patches = new ClassPatches(spec, budget, external);
     this.templates = templates;
     this.storedCopies = storedCopies;
-    this.controlPlaneTemplate = TemplateKey.of(spec.controlPlane.templateRef);
+    this.controlPlaneTemplate = TemplateKey.of(spec.controlPlane.source());
   }
 
   /** Whether the class has a foreign control plane of the contract v1beta1. */
@@ -76,7 +79,8 @@ final class ClassTemplates {
 
   /** Applies the patches of the class to a template. All calls share one budget. */
   PatchedTemplate patch(TemplateRef reference, TemplateUse use, ObjectNode variables) {
-    ObjectNode template = templates.get(TemplateKey.of(reference));
+    TemplateKey key = TemplateKey.of(reference);
+    ObjectNode template = key.isInline() ? emptyTemplate(key) : templates.get(key);
     if (template == null) {
       throw TopologyFailure.ofMissingTemplate(reference.kind, reference.name);
     }
@@ -91,6 +95,9 @@ final class ClassTemplates {
               use);
       keepOwnAnnotations(template, patched.template());
       ObjectNode result = normalize(patched.template());
+      if (key.isInline()) {
+        dropEmptyParents(result);
+      }
       return new PatchedTemplate(
           Builtins.workersKey(variables),
           template,
@@ -103,8 +110,32 @@ final class ClassTemplates {
     } catch (ConversionRefused e) {
       throw new TopologyFailure(source + e.withoutInput());
     } catch (LimitExceeded e) {
-      throw new TopologyFailure(
-          source + reference.kind + " " + reference.name + ": " + e.getMessage(), e);
+      throw new TopologyFailure(source + key.title() + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** It has the parents of all fields, so that a patch may add a single field or the whole spec. */
+  private static ObjectNode emptyTemplate(TemplateKey key) {
+    ObjectNode template = Mapper.json().createObjectNode();
+    template.put("apiVersion", key.apiVersion()).put("kind", key.kind()).putObject("metadata");
+    template.withObject("/spec/template/spec");
+    return template;
+  }
+
+  /** Some kinds require these objects, and others reject them if no patch has filled them. */
+  private static void dropEmptyParents(ObjectNode template) {
+    Kinds.findByApiVersion(template.path("apiVersion").asText(), template.path("kind").asText())
+        .ifPresent(
+            kind ->
+                Schemas.of(kind)
+                    .removeEmpty(
+                        template,
+                        MissingNode.getInstance(),
+                        field -> field.verdict() == EmptyField.Verdict.TOO_SMALL));
+    if (template.path("spec").size() == 1
+        && template.at("/spec/template") instanceof ObjectNode inner
+        && inner.isEmpty()) {
+      template.remove("spec");
     }
   }
 
@@ -268,7 +299,9 @@ final class ClassTemplates {
         .put("kind", "Cluster")
         .put("name", cluster.getMetadata().getName())
         .put("uid", cluster.getMetadata().getUid());
-    copy.set("spec", patched.path("spec"));
+    if (patched.has("spec")) {
+      copy.set("spec", patched.get("spec"));
+    }
     metadata.put("name", prefix + "-" + hashSuffix(copy));
     ObjectNode defaulted = admit(copy, reference);
     // The stored copy may have another hash: an older build filled in other defaults, or its source
@@ -322,9 +355,7 @@ final class ClassTemplates {
       return Admission.admit(kind, object, Optional.empty(), FieldValidation.STRICT).object();
     } catch (AdmissionRefused e) {
       throw new TopologyFailure(
-          "the patched %s %s is invalid: ".formatted(reference.kind, reference.name)
-              + e.getMessage(),
-          e);
+          "the patched " + TemplateKey.of(reference).title() + " is invalid: " + e.getMessage(), e);
     }
   }
 }

@@ -36,12 +36,12 @@ record ControlPlanePart(
   @Override
   public PartPlan computeDesired() {
     if (definition.machineInfrastructure == null) {
-      PatchedTemplate template = patch(definition.templateRef, Optional.empty());
+      PatchedTemplate template = patch(definition.source(), Optional.empty());
       ObjectNode object = computeObject(template);
-      ClassTemplates.admit(object, definition.templateRef);
+      ClassTemplates.admit(object, definition.source());
       return PartPlan.applying(object, List.of(), List.of(template));
     }
-    TemplateRef hostsRef = definition.machineInfrastructure.templateRef;
+    TemplateRef hostsRef = definition.machineInfrastructure.source();
     PatchedTemplate hosts = patch(hostsRef, Optional.empty());
     ObjectNode copy =
         templates.copy(
@@ -49,10 +49,10 @@ record ControlPlanePart(
             hosts,
             cluster.getMetadata().getName(),
             existing.flatMap(ControlPlaneFacts::machineTemplate));
-    PatchedTemplate template = patch(definition.templateRef, Optional.of(Metadata.name(copy)));
+    PatchedTemplate template = patch(definition.source(), Optional.of(Metadata.name(copy)));
     ObjectNode object = computeObject(template);
     setMachineTemplate(object, copy);
-    ClassTemplates.admit(object, definition.templateRef);
+    ClassTemplates.admit(object, definition.source());
     return PartPlan.applying(object, List.of(copy), List.of(hosts, template));
   }
 
@@ -105,7 +105,7 @@ record ControlPlanePart(
     if (template.steps().stream().anyMatch(PatchStep::overwritesMetadata)) {
       Metadata.add(object, topology.metadata, definition.metadata);
     }
-    Metadata.markClonedFrom(object, definition.templateRef);
+    Metadata.markClonedFrom(object, definition.source());
     ObjectNode spec = object.withObjectProperty("spec");
     spec.put("version", step.version());
     if (topology.replicas != null) {

@@ -76,19 +76,19 @@ public record CurrentTopology(
     queries.put(Kinds.of(Machine.class), controlPlaneSelector(cluster.getMetadata().getName()));
     // All bootstrap templates, because the class may have lost the workers that used a kind. The
     // services of other clouds may not run.
-    TemplateKey infrastructure = TemplateKey.of(spec.infrastructure.templateRef);
+    TemplateKey infrastructure = TemplateKey.of(spec.infrastructure.source());
     Owner cloud = kind(infrastructure.apiVersion(), infrastructure.kind()).owner();
     Kinds.all().stream()
         .filter(kind -> kind.group().equals(Groups.BOOTSTRAP) && kind.kind().endsWith("Template"))
         .filter(kind -> kind.owner() == Owner.CONTROLPLANE || kind.owner() == cloud)
         .forEach(kind -> queries.put(kind, owned));
-    TemplateKey.all(spec).stream()
+    TemplateKey.allWithInline(spec).stream()
         .filter(
             key ->
                 key.kind().endsWith("MachineTemplate")
                     || (key.isForeign()
                         && !key.equals(infrastructure)
-                        && !key.equals(TemplateKey.of(spec.controlPlane.templateRef))))
+                        && !key.equals(TemplateKey.of(spec.controlPlane.source()))))
         // A class may name one foreign kind in two versions.
         .filter(
             key -> queries.keySet().stream().noneMatch(known -> known.kind().equals(key.kind())))

@@ -69,8 +69,8 @@ record PoolPart(
         ClusterObjects.create(cluster, ClusterObjects.CORE_VERSION, "MachinePool", name());
     Metadata.add(pool, topology.metadata, definition.metadata);
     pool.withObject("/metadata/labels").put(TopologyLabels.POOL, topology.name);
-    TemplateRef hostsRef = definition.infrastructure.templateRef;
-    TemplateRef bootstrapRef = definition.bootstrap.templateRef;
+    TemplateRef hostsRef = definition.infrastructure.source();
+    TemplateRef bootstrapRef = definition.bootstrap.source();
     ContractVersionedObjectReference hosts = infrastructure(hostsRef);
     ContractVersionedObjectReference bootstrap =
         TopologyNames.instanceOf(

@@ -41,13 +41,13 @@ public final class TopologyNames {
   /** The infrastructure of a Cluster of this class. */
   public static ContractVersionedObjectReference infrastructure(
       Cluster cluster, ClusterClassSpec spec) {
-    return reference(cluster, spec.infrastructure.templateRef, spec.infrastructure.naming);
+    return reference(cluster, spec.infrastructure.source(), spec.infrastructure.naming);
   }
 
   /** The control plane of a Cluster of this class. */
   public static ContractVersionedObjectReference controlPlane(
       Cluster cluster, ClusterClassSpec spec) {
-    return reference(cluster, spec.controlPlane.templateRef, spec.controlPlane.naming);
+    return reference(cluster, spec.controlPlane.source(), spec.controlPlane.naming);
   }
 
   private static ContractVersionedObjectReference reference(

@@ -157,8 +157,7 @@ public final class TopologyPlanner {
         Objects.requireNonNullElseGet(
             cluster.getSpec().topology.controlPlane, ClusterTopology.ControlPlaneTopology::new);
     List<TopologyPart> parts = new ArrayList<>();
-    parts.add(
-        new InfrastructurePart(cluster, spec.infrastructure.templateRef, templates, variables));
+    parts.add(new InfrastructurePart(cluster, spec.infrastructure.source(), templates, variables));
     parts.add(
         new ControlPlanePart(
             cluster,

@@ -74,7 +74,7 @@ record WorkersPart(
     String prefix = cluster.getMetadata().getName() + "-" + topology.name;
     Optional<MachineSpec> stored = existing.map(deployment -> deployment.getSpec().template.spec);
 
-    TemplateRef hostsRef = definition.infrastructure.templateRef;
+    TemplateRef hostsRef = definition.infrastructure.source();
     PatchedTemplate hosts = templates.patch(hostsRef, use, visible);
     ObjectNode hostsCopy =
         templates.copy(
@@ -84,7 +84,7 @@ record WorkersPart(
     visible
         .withObject("/builtin/machineDeployment/infrastructureRef")
         .put("name", Metadata.name(hostsCopy));
-    TemplateRef bootstrapRef = definition.bootstrap.templateRef;
+    TemplateRef bootstrapRef = definition.bootstrap.source();
     PatchedTemplate bootstrap = templates.patch(bootstrapRef, use, visible);
     ObjectNode bootstrapCopy =
         templates.copy(

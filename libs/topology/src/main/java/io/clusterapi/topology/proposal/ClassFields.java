@@ -54,7 +54,10 @@ public record ClassFields(PlannedCluster planned, List<ObjectNode> made) {
                     .template()
                     .map(
                         template ->
-                            FieldRef.of(template, sameShape ? path : "spec.template." + path)))
+                            template.path("metadata").has("name")
+                                ? FieldRef.of(template, sameShape ? path : "spec.template." + path)
+                                // Only patches give an inline template its fields.
+                                : new FieldRef("ClusterClass", className, "spec.patches")))
         .orElse(new FieldRef("Cluster", cluster, "spec.topology"));
   }
 

@@ -332,10 +332,9 @@ class ApplyTopology implements OperationHandler {
     List<Uni<List<ObjectNode>>> reads = new ArrayList<>();
     reads.add(
         readReferenced(
-            cluster.getSpec().infrastructureRef, spec.infrastructure.templateRef, namespace));
+            cluster.getSpec().infrastructureRef, spec.infrastructure.source(), namespace));
     reads.add(
-        readReferenced(
-            cluster.getSpec().controlPlaneRef, spec.controlPlane.templateRef, namespace));
+        readReferenced(cluster.getSpec().controlPlaneRef, spec.controlPlane.source(), namespace));
     CurrentTopology.queries(cluster, spec)
         .forEach((kind, selector) -> reads.add(objects.list(kind, namespace, selector)));
     return joinAll(reads).map(lists -> lists.stream().flatMap(List::stream).toList());

@@ -78,6 +78,9 @@ final class CloudConfig {
     if (Boolean.TRUE.equals(file.append())) {
       node.put("append", true);
     }
+    if (file.defer()) {
+      node.put("defer", true);
+    }
     return node.put("content", file.content());
   }
 

@@ -48,6 +48,7 @@ final class UserFiles {
               text(file.permissions),
               encoding,
               file.append,
+              Boolean.TRUE.equals(file.defer),
               encoding.isEmpty() ? withFinalNewline(content) : content));
     }
     return resolved;

@@ -186,9 +186,9 @@ class BootstrapDataTest {
         Specs.spec(
             """
             files:
-            - {path: /etc/a, content: "one"}
+            - {path: /etc/a, content: "one", defer: false}
             - {path: /etc/b, owner: "user:group", permissions: "0700", encoding: base64, append: true, content: b25l}
-            - {path: /etc/c, contentFrom: {secret: {name: known, key: k}}}
+            - {path: /etc/c, defer: true, contentFrom: {secret: {name: known, key: k}}}
             - {path: /etc/d, contentFormat: Template, content: "v={{ .controlPlane.version }}"}
             """);
 
@@ -212,7 +212,7 @@ class BootstrapDataTest {
                     true,
                     "content",
                     "b25l"),
-                Map.of("path", "/etc/c", "content", "from known/k\n"),
+                Map.of("path", "/etc/c", "defer", true, "content", "from known/k\n"),
                 Map.of("path", "/etc/d", "content", "v=v1.31.2\n")));
   }
 

@@ -7,6 +7,7 @@ import io.clusterapi.model.manifest.Manifests;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -31,7 +32,11 @@ final class CloudConfigScript {
     }
     CloudConfigScript steps = new CloudConfigScript();
     steps.runCommands("bootcmd", config.path("bootcmd"));
-    config.path("write_files").forEach(steps::writeFile);
+    config
+        .path("write_files")
+        .valueStream()
+        .sorted(Comparator.comparing(file -> file.path("defer").asBoolean()))
+        .forEachOrdered(steps::writeFile);
     steps.runCommands("runcmd", config.path("runcmd"));
     return steps.script.toString();
   }

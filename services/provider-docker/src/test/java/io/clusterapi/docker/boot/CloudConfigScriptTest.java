@@ -61,6 +61,18 @@ class CloudConfigScriptTest {
   }
 
   @Test
+  void deferredFilesAreWrittenAfterTheOthersAndBeforeTheCommands() throws Exception {
+    String modules =
+        """
+        write_files:
+        - {path: file, append: true, defer: true, content: " late"}
+        - {path: file, content: early}
+        runcmd: [cat file]
+        """;
+    assertThat(run(modules)).isEqualTo("early late");
+  }
+
+  @Test
   void modulesRunInTheOrderOfCloudInitAndGoOnAfterAFailure() throws Exception {
     String modules =
         """

@@ -15,6 +15,7 @@ import io.clusterapi.model.admission.Problems;
 import io.clusterapi.model.admission.Rules;
 import io.clusterapi.model.admission.Trees;
 import io.clusterapi.model.admission.Versions;
+import io.clusterapi.model.core.InlineTemplate;
 import io.clusterapi.model.core.WorkerKind;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -64,16 +65,27 @@ public final class ClusterClassRules implements Rules {
 
   private static void templates(JsonNode spec, Problems problems) {
     String infrastructure = Groups.INFRASTRUCTURE;
-    template(spec, "infrastructure", infrastructure, "ClusterTemplate", problems);
-    template(spec, "controlPlane", Groups.CONTROL_PLANE, "Template", problems);
-    if (spec.path("controlPlane").has("machineInfrastructure")) {
-      String holder = "controlPlane.machineInfrastructure";
-      template(spec, holder, infrastructure, "MachineTemplate", problems);
-    } else if (hasMachines(Trees.at(spec, "controlPlane.templateRef"))) {
+    JsonNode controlPlane = spec.path("controlPlane");
+    template(
+        spec.path("infrastructure"),
+        "spec.infrastructure",
+        infrastructure,
+        "ClusterTemplate",
+        problems);
+    template(controlPlane, "spec.controlPlane", Groups.CONTROL_PLANE, "Template", problems);
+    if (controlPlane.has("machineInfrastructure")) {
+      template(
+          controlPlane.path("machineInfrastructure"),
+          "spec.controlPlane.machineInfrastructure",
+          infrastructure,
+          "MachineTemplate",
+          problems);
+      requireKnownContract(controlPlane.path("template"), problems);
+    } else if (hasMachines(InlineTemplate.sourceOf(controlPlane))) {
       problems.required(
           "spec.controlPlane.machineInfrastructure",
           "the control plane needs an infrastructure machine template");
-    } else if (spec.path("controlPlane").has("healthCheck")) {
+    } else if (controlPlane.has("healthCheck")) {
       problems.forbidden(
           "spec.controlPlane.healthCheck",
           "the control plane has no Machines to check; remove this field");
@@ -83,28 +95,38 @@ public final class ClusterClassRules implements Rules {
     }
   }
 
+  /** The bridge tells the contract, and so the form of machineTemplate, only with an object. */
+  private static void requireKnownContract(JsonNode inline, Problems problems) {
+    if (inline.isObject() && ForeignKinds.areBridged() && ForeignKinds.isForeign(inline)) {
+      problems.forbidden(
+          "spec.controlPlane.template",
+          "not supported for a foreign control plane with Machines: create the template in the host"
+              + " cluster, and use templateRef");
+    }
+  }
+
   private static void workerTemplates(WorkerKind kind, JsonNode workers, Problems problems) {
     for (int i = 0; i < workers.size(); i++) {
-      JsonNode worker = workers.get(i);
+      JsonNode bootstrap = workers.get(i).path("bootstrap");
+      JsonNode hosts = workers.get(i).path("infrastructure");
       String path = "spec." + kind.path() + "[" + i + "]";
-      JsonNode bootstrap = Trees.at(worker, "bootstrap.templateRef");
-      Optional<ManagedService> booting =
-          ManagedService.findBooting(Trees.text(worker, "infrastructure.templateRef.kind"));
+      Optional<ManagedService> booting = ManagedService.findBooting(kindOf(hosts));
       if (booting.isEmpty()) {
-        reference(
-            bootstrap, path + ".bootstrap.templateRef", Groups.BOOTSTRAP, "Template", problems);
-      } else if (Kinds.find(Groups.BOOTSTRAP, bootstrap.path("kind").asText()).isEmpty()) {
+        template(bootstrap, path + ".bootstrap", Groups.BOOTSTRAP, "Template", problems);
+      } else if (hasOneTemplate(bootstrap, path + ".bootstrap", problems)
+          && bootstrap.has("templateRef")
+          && Kinds.find(Groups.BOOTSTRAP, kindOf(bootstrap)).isEmpty()) {
         problems.warn(
             "%s.bootstrap.templateRef: %s bootstraps these nodes itself, so the %s need not exist"
-                .formatted(path, booting.get().name(), bootstrap.path("kind").asText()));
+                .formatted(path, booting.get().name(), kindOf(bootstrap)));
       }
-      reference(
-          Trees.at(worker, "infrastructure.templateRef"),
-          path + ".infrastructure.templateRef",
-          Groups.INFRASTRUCTURE,
-          kind.templateEnding(),
-          problems);
+      template(
+          hosts, path + ".infrastructure", Groups.INFRASTRUCTURE, kind.templateEnding(), problems);
     }
+  }
+
+  private static String kindOf(JsonNode holder) {
+    return InlineTemplate.sourceOf(holder).path("kind").asText();
   }
 
   /**
@@ -124,9 +146,21 @@ public final class ClusterClassRules implements Rules {
   }
 
   private static void template(
-      JsonNode spec, String holder, String group, String ending, Problems problems) {
-    String path = holder + ".templateRef";
-    reference(Trees.at(spec, path), "spec." + path, group, ending, problems);
+      JsonNode holder, String path, String group, String ending, Problems problems) {
+    if (hasOneTemplate(holder, path, problems)) {
+      String field = InlineTemplate.fieldOf(holder);
+      reference(holder.path(field), path + "." + field, group, ending, problems);
+    }
+  }
+
+  private static boolean hasOneTemplate(JsonNode holder, String path, Problems problems) {
+    if (holder.has("template") && holder.has("templateRef")) {
+      problems.forbidden(
+          path + ".template", "cannot be set together with templateRef; remove one of them");
+    } else if (!holder.has("template") && !holder.has("templateRef") && holder.isObject()) {
+      problems.required(path + ".templateRef", "one of templateRef and template must be set");
+    }
+    return holder.has("template") != holder.has("templateRef");
   }
 
   private static void reference(
@@ -249,10 +283,11 @@ public final class ClusterClassRules implements Rules {
   /** Clusters of the class keep their objects; those cannot become objects of another kind. */
   private static void sameKinds(JsonNode old, JsonNode spec, Problems problems) {
     for (String holder : new String[] {"infrastructure", "controlPlane"}) {
-      String path = holder + ".templateRef.kind";
-      String before = Trees.text(old, path);
-      if (!before.equals(Trees.text(spec, path))) {
-        problems.forbidden("spec." + path, "cannot change; stored is " + before);
+      String before = kindOf(old.path(holder));
+      if (!before.equals(kindOf(spec.path(holder)))) {
+        problems.forbidden(
+            "spec." + holder + "." + InlineTemplate.fieldOf(spec.path(holder)) + ".kind",
+            "cannot change; stored is " + before);
       }
     }
   }

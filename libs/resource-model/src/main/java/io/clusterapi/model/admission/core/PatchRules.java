@@ -3,6 +3,7 @@ package io.clusterapi.model.admission.core;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.admission.Problems;
 import io.clusterapi.model.admission.Trees;
+import io.clusterapi.model.core.InlineTemplate;
 import io.clusterapi.model.core.WorkerKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,11 +99,11 @@ final class PatchRules {
     JsonNode match = selector.path("matchResources");
     List<JsonNode> references = new ArrayList<>();
     if (match.path("infrastructureCluster").asBoolean()) {
-      references.add(Trees.at(spec, "infrastructure.templateRef"));
+      references.add(InlineTemplate.sourceOf(Trees.at(spec, "infrastructure")));
     }
     if (match.path("controlPlane").asBoolean()) {
-      references.add(Trees.at(spec, "controlPlane.templateRef"));
-      references.add(Trees.at(spec, "controlPlane.machineInfrastructure.templateRef"));
+      references.add(InlineTemplate.sourceOf(Trees.at(spec, "controlPlane")));
+      references.add(InlineTemplate.sourceOf(Trees.at(spec, "controlPlane.machineInfrastructure")));
     }
     for (WorkerKind kind : WorkerKind.values()) {
       String field = kind.field() + "Class";
@@ -126,8 +127,8 @@ final class PatchRules {
       int before = references.size();
       for (JsonNode worker : kind.entries(spec)) {
         if (matches(name, worker.path("class").asText())) {
-          references.add(Trees.at(worker, "bootstrap.templateRef"));
-          references.add(Trees.at(worker, "infrastructure.templateRef"));
+          references.add(InlineTemplate.sourceOf(Trees.at(worker, "bootstrap")));
+          references.add(InlineTemplate.sourceOf(Trees.at(worker, "infrastructure")));
         }
       }
       if (references.size() == before) {

@@ -73,6 +73,13 @@ final class TopologyRules {
     for (int i = 0; i < workers.size(); i++) {
       String path = PATH + "." + kind.path() + "[" + i + "]";
       machines(workers.get(i), path, false, problems);
+      if (workers.get(i).has("version")) {
+        // Upstream 1.15 rejects it too, unless an alpha feature gate is on.
+        problems.forbidden(
+            path + ".version",
+            "not supported: remove it. To keep these workers at their version during an upgrade,"
+                + " give them the annotation topology.cluster.x-k8s.io/defer-upgrade");
+      }
       String name = workers.get(i).path("name").asText();
       JsonNode stored = findWorkers(storedWorkers, name);
       // The name becomes a label and a part of object names. A stored name stays, so that it can be

@@ -48,6 +48,9 @@ final class IgnitionRules {
       if (file.path("encoding").asText().startsWith("gzip")) {
         problems.forbidden(at + ".encoding", "gzip " + UNSUPPORTED + "use base64");
       }
+      if (file.path("defer").asBoolean()) {
+        problems.forbidden(at + ".defer", UNSUPPORTED + "remove it, or use preKubeadmCommands");
+      }
       if (file.has("path") && !file.get("path").asText().startsWith("/")) {
         problems.invalid(at + ".path", file.get("path"), "must be an absolute path");
       }
