@@ -8,6 +8,8 @@
     <dependency><groupId>io.soabase.record-builder</groupId><artifactId>record-builder-core</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-resource-http</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-workload-client</artifactId></dependency>
+    <!-- The CEL expressions of health checks. -->
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-topology</artifactId></dependency>
     <dependency><groupId>io.quarkus</groupId><artifactId>quarkus-junit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-embedded</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-control-loop</artifactId><type>test-jar</type><scope>test</scope></dependency>

@@ -107,7 +107,8 @@ public final class KnownConditions {
           "MachineHealthCheck",
           rows(
               """
-              RemediationAllowed: True=RemediationAllowed False=TooManyUnhealthy
+              RemediationAllowed: True=RemediationAllowed False=TooManyUnhealthy,ConnectionDown
+              ExpressionsEvaluated: True=ExpressionsEvaluated False=ExpressionFailed
               ReplacementsHealthy: False=ReplacementFailed
               Paused: True=Paused False=NotPaused
               """),

@@ -19,6 +19,7 @@ import io.clusterapi.topology.ClassCheck;
 import io.clusterapi.topology.TopologyCheck;
 import io.clusterapi.topology.extension.ClassVariables;
 import io.clusterapi.topology.extension.ExternalPatches;
+import io.clusterapi.topology.health.HealthExpressionRules;
 import io.clusterapi.topology.plan.AddonLabels;
 import io.clusterapi.topology.plan.ClassInUse;
 import io.clusterapi.topology.plan.CurrentTopology;
@@ -123,7 +124,7 @@ public final class Proposal {
     if (!external.isEmpty()) {
       throw PlanUnavailable.ofExternal("patch " + external.get(0).name);
     }
-    for (TemplateKey template : TemplateKey.all(spec)) {
+    for (TemplateKey template : TemplateKey.allWithInline(spec)) {
       if (template.isForeign()) {
         throw PlanUnavailable.ofForeignKind(template.kind());
       }
@@ -177,6 +178,8 @@ public final class Proposal {
     Optional<ObjectNode> existing = key.name().isEmpty() ? Optional.empty() : findStored(key);
     existing.ifPresentOrElse(old -> keep(old, object), () -> metadata.put("uid", "planned"));
     ObjectNode admitted = Admission.admit(kind, object, existing, FieldValidation.STRICT).object();
+    refuse(
+        key, HealthExpressionRules.problems(HealthExpressionRules.findAdded(admitted, existing)));
     if (kind.equals(CLASS)) {
       refuse(key, ClassCheck.problems(spec(admitted)));
     }

@@ -26,6 +26,7 @@ import io.clusterapi.model.schema.FieldValidation;
 import io.clusterapi.topology.ClassCheck;
 import io.clusterapi.topology.TopologyCheck;
 import io.clusterapi.topology.extension.ClassVariables;
+import io.clusterapi.topology.health.HealthExpressionRules;
 import io.clusterapi.topology.plan.ClassInUse;
 import io.clusterapi.topology.plan.CurrentTopology;
 import io.clusterapi.topology.variable.ObsoleteDefaults;
@@ -34,6 +35,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
@@ -118,7 +120,22 @@ class TopologyAdmission extends ModelRules {
     if (!concernsTopology || deleting || !isAdmitted(kind, object, existing)) {
       return Uni.createFrom().item(object);
     }
-    return kind.equals(CLASS) ? checkClass(object, existing) : completeCluster(object, existing);
+    return checkExpressions(kind, object, existing)
+        .chain(
+            () ->
+                kind.equals(CLASS)
+                    ? checkClass(object, existing)
+                    : completeCluster(object, existing));
+  }
+
+  private Uni<Void> checkExpressions(Kind kind, ObjectNode object, Optional<ObjectNode> existing) {
+    Map<String, String> added = HealthExpressionRules.findAdded(object, existing);
+    return added.isEmpty()
+        ? Uni.createFrom().voidItem()
+        : threads
+            .run(namespace(object), () -> HealthExpressionRules.problems(added))
+            .invoke(errors -> refuseIfAny(kind, object, errors))
+            .replaceWithVoid();
   }
 
   /** The admission that follows reports the errors that the object has by itself. */

@@ -2,7 +2,6 @@ package io.clusterapi.machine.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.http.serving.ModelRules;
 import io.clusterapi.http.serving.NamespaceQuota;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.model.Kind;
@@ -11,18 +10,15 @@ import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachinePool;
 import io.clusterapi.model.core.MachineSet;
-import jakarta.enterprise.context.ApplicationScoped;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /** Applies the quota of Machines in a namespace, if it is set. It counts declared Machines. */
-@ApplicationScoped
-class MachineQuota extends ModelRules {
-  private static final String SETTING = "capi.quota.machines-per-namespace";
+final class MachineQuota {
+  static final String SETTING = "capi.quota.machines-per-namespace";
   private static final List<Kind> KINDS =
       List.of(
           Kinds.of(MachineDeployment.class),
@@ -34,20 +30,17 @@ class MachineQuota extends ModelRules {
 
   private final Optional<NamespaceQuota> quota;
 
-  MachineQuota(ResourceStore store, @ConfigProperty(name = SETTING) Optional<Integer> maxMachines) {
+  MachineQuota(ResourceStore store, Optional<Integer> maxMachines) {
     quota =
         maxMachines.map(
             limit -> new NamespaceQuota(store, SETTING, limit, KINDS, MachineQuota::countDeclared));
   }
 
-  @Override
-  public boolean hasQuota() {
+  boolean isSet() {
     return quota.isPresent();
   }
 
-  @Override
-  public Optional<NamespaceQuota> quota(
-      Kind kind, ObjectNode object, Optional<ObjectNode> existing) {
+  Optional<NamespaceQuota> findFor(Kind kind, ObjectNode object, Optional<ObjectNode> existing) {
     return quota.filter(
         set -> KINDS.contains(kind) && existing.map(old -> mayGrow(old, object)).orElse(true));
   }

@@ -1,6 +1,7 @@
 package io.clusterapi.machine.operation;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.loop.operation.OperationHandler;
 import io.clusterapi.loop.operation.OperationResult;
 import io.clusterapi.loop.operation.OperationTry;
@@ -13,6 +14,7 @@ import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Reads the Node of a Machine that seems unhealthy, in the cluster itself. Changes nothing. */
 @ApplicationScoped
@@ -32,15 +34,26 @@ class InspectNode implements OperationHandler {
   public Uni<OperationResult> run(OperationTry attempt) {
     return workload.visit(
         attempt,
-        (connection, request) -> {
-          Instant now = Instant.now();
-          return OperationResult.ofExpiring(
-              Mapper.json()
-                  .createObjectNode()
-                  .put("sick", isUnhealthy(request, findNode(request, connection.nodes()), now))
-                  .put("at", now.toString())
-                  .toString());
-        });
+        (connection, request) ->
+            OperationResult.ofExpiring(
+                result(request, findNode(request, connection.nodes()), Instant.now()).toString()));
+  }
+
+  static ObjectNode result(JsonNode request, Optional<NodeObservation> node, Instant now) {
+    ObjectNode result = Mapper.json().createObjectNode();
+    result.put("sick", isUnhealthy(request, node, now)).put("at", now.toString());
+    if (request.has(NodeInspection.NODE_CONDITIONS) && node.isPresent()) {
+      ObjectNode conditions = result.putObject(NodeInspection.NODE_CONDITIONS);
+      new TreeMap<>(node.get().conditions())
+          .forEach(
+              (type, condition) ->
+                  conditions
+                      .putObject(type)
+                      .put("status", condition.status())
+                      .put("reason", condition.reason())
+                      .put("since", condition.since()));
+    }
+    return result;
   }
 
   private static Optional<NodeObservation> findNode(JsonNode request, Nodes nodes) {

@@ -79,6 +79,9 @@ public final class World {
   /** What somebody finds who looks at Nodes in the cluster itself. */
   public boolean nodesAreSick = true;
 
+  /** The conditions that an inspection finds in a Node, as JSON. */
+  public String nodeConditions = "{}";
+
   /** The result of each question about an update in place. */
   public String verdict = "{\"obstacle\":\"\"}";
 
@@ -342,7 +345,9 @@ public final class World {
           () -> {
             if (isBegun(operation)) {
               succeed(
-                  operation, "{\"sick\":" + nodesAreSick + ",\"at\":\"" + cluster.now() + "\"}");
+                  operation,
+                  "{\"sick\":%s,\"at\":\"%s\",\"nodeConditions\":%s}"
+                      .formatted(nodesAreSick, cluster.now(), nodeConditions));
             }
           };
       looks.add(look);

@@ -16,6 +16,8 @@ import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineHealthCheckSpec;
 import io.clusterapi.model.core.MachineHealthCheckSpec.UnhealthyMachineCondition;
 import io.clusterapi.model.core.MachineHealthCheckSpec.UnhealthyNodeCondition;
+import io.clusterapi.topology.health.ConditionQuery.Subject;
+import io.clusterapi.topology.health.HealthExpression.Interest;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,8 +33,15 @@ import java.util.stream.Stream;
  * @param reason why the Machine is unhealthy; null if it is not
  * @param messages the problems, for people
  * @param due when the Machine becomes unhealthy if nothing changes; null if no timer runs
+ * @param byExpression whether an expression gives the reason
+ * @param problem why an expression has no result; the Machine is then not known to be healthy
  */
-record MachineHealth(MachineReason reason, List<String> messages, Instant due) {
+record MachineHealth(
+    MachineReason reason,
+    List<String> messages,
+    Instant due,
+    boolean byExpression,
+    Optional<String> problem) {
   /** Nodes by the type and the status of each condition. */
   private static final Index<NodeObserved, List<String>> NODES =
       Index.ofMany(
@@ -42,7 +51,8 @@ record MachineHealth(MachineReason reason, List<String> messages, Instant due) {
                   .map(type -> List.of(type, status(node, type)))
                   .toList());
 
-  private static final MachineHealth HEALTHY = new MachineHealth(null, List.of(), null);
+  private static final MachineHealth HEALTHY =
+      new MachineHealth(null, List.of(), null, false, Optional.empty());
   private static final int STARTUP_SECONDS = 600;
 
   /**
@@ -61,6 +71,7 @@ record MachineHealth(MachineReason reason, List<String> messages, Instant due) {
   static MachineHealth of(
       Machine machine,
       MachineHealthCheckSpec check,
+      ExpressionChecks expressions,
       ClusterSummary cluster,
       Optional<NodeObserved> node,
       Instant since,
@@ -69,7 +80,9 @@ record MachineHealth(MachineReason reason, List<String> messages, Instant due) {
       return new MachineHealth(
           MachineReason.HasRemediateAnnotation,
           List.of("marked for remediation via " + Labels.REMEDIATE + " annotation"),
-          null);
+          null,
+          false,
+          Optional.empty());
     }
     // The first control-plane Machine may be the reason why the control plane is not initialized.
     if (!cluster.infrastructureProvisioned()
@@ -77,21 +90,53 @@ record MachineHealth(MachineReason reason, List<String> messages, Instant due) {
       return HEALTHY;
     }
     List<Finding> findings = new ArrayList<>(checkMachineConditions(machine, check));
+    boolean failsMachineRule = findings.stream().anyMatch(finding -> !now.isBefore(finding.due()));
+    ExpressionChecks.Verdict verdict = checkExpressions(machine, node, expressions);
+    verdict
+        .messages()
+        .forEach(
+            message -> findings.add(new Finding(MachineReason.UnhealthyMachine, message, now)));
     findings.addAll(
         machine.getStatus() == null || machine.getStatus().nodeRef == null
             ? checkStartup(machine, check, since)
             : checkNode(machine, check, node));
     List<Finding> overdue =
         findings.stream().filter(finding -> !now.isBefore(finding.due())).toList();
-    if (overdue.isEmpty()) {
-      return findings.stream()
-          .map(Finding::due)
-          .min(Instant::compareTo)
-          .map(due -> new MachineHealth(null, List.of(), due))
-          .orElse(HEALTHY);
-    }
+    // An expression may also turn false as time passes.
+    Stream<Instant> timers =
+        Stream.concat(
+            verdict.due().stream(),
+            overdue.isEmpty() ? findings.stream().map(Finding::due) : Stream.empty());
     return new MachineHealth(
-        overdue.get(0).reason(), overdue.stream().map(Finding::message).toList(), null);
+        overdue.isEmpty() ? null : overdue.get(0).reason(),
+        overdue.stream().map(Finding::message).toList(),
+        timers.min(Instant::compareTo).orElse(null),
+        !failsMachineRule && !verdict.messages().isEmpty(),
+        verdict.problem());
+  }
+
+  private static ExpressionChecks.Verdict checkExpressions(
+      Machine machine, Optional<NodeObserved> node, ExpressionChecks expressions) {
+    return expressions.isEmpty()
+        ? new ExpressionChecks.Verdict(List.of(), Optional.empty(), Optional.empty())
+        : judge(machine, ConditionFacts.of(machine, node), expressions);
+  }
+
+  /**
+   * A mark changes conditions such as Ready. If that alone turns an expression false, the mark
+   * stays: otherwise it would come and go without end.
+   */
+  static ExpressionChecks.Verdict judge(
+      Machine machine, ConditionFacts facts, ExpressionChecks expressions) {
+    ExpressionChecks.Verdict verdict = expressions.judge(facts);
+    if (!verdict.messages().isEmpty()
+        || !Conditions.reason(MachineConditions.conditions(machine), "HealthCheckSucceeded")
+            .equals(MachineReason.UnhealthyMachine.name())) {
+      return verdict;
+    }
+    Instant created = Instant.parse(machine.getMetadata().getCreationTimestamp());
+    ExpressionChecks.Verdict unmarked = expressions.judge(facts.withoutMark(created));
+    return unmarked.messages().isEmpty() ? verdict : unmarked;
   }
 
   /**
@@ -99,7 +144,7 @@ record MachineHealth(MachineReason reason, List<String> messages, Instant due) {
    * healthy unless it has one of the {@link #findSuspectNodes suspect Nodes}. Its own condition
    * tells that its Node exists.
    */
-  static boolean isSettled(MachineTraits machine, MachineHealthCheckSpec check) {
+  static boolean isSettled(MachineTraits machine, List<Interest> signs) {
     List<Condition> conditions = machine.conditions();
     return machine.checked()
         && machine.hasNode()
@@ -107,19 +152,37 @@ record MachineHealth(MachineReason reason, List<String> messages, Instant due) {
         && Conditions.isTrue(conditions, "HealthCheckSucceeded")
         && Conditions.isTrue(conditions, "NodeReady")
         && !machine.annotations().containsKey(Labels.REMEDIATE)
-        && machineRules(check).stream()
+        && signs.stream()
+            .filter(sign -> sign.subject() == Subject.MACHINE)
             .noneMatch(
-                rule ->
-                    Conditions.get(conditions, rule.type)
-                        .filter(found -> found.getStatus().equals(rule.status))
+                sign ->
+                    Conditions.get(conditions, sign.type())
+                        .filter(found -> found.getStatus().equals(sign.status()))
                         .isPresent());
   }
 
   /** The Nodes that have a condition of the check, for however short a time. */
-  static Stream<NodeObserved> findSuspectNodes(
-      MachineHealthCheckSpec check, ClusterSnapshot snapshot) {
-    return nodeRules(check).stream()
-        .flatMap(rule -> snapshot.find(NODES, Arrays.asList(rule.type, rule.status)).stream());
+  static Stream<NodeObserved> findSuspectNodes(List<Interest> signs, ClusterSnapshot snapshot) {
+    return signs.stream()
+        .filter(sign -> sign.subject() == Subject.NODE)
+        .flatMap(sign -> snapshot.find(NODES, Arrays.asList(sign.type(), sign.status())).stream());
+  }
+
+  /** The conditions that can fail a settled Machine; empty if it can fail without any. */
+  static Optional<List<Interest>> findSigns(
+      MachineHealthCheckSpec check, ExpressionChecks expressions) {
+    return expressions
+        .findNecessary()
+        .map(more -> Stream.concat(signsOfRules(check).stream(), more.stream()).toList());
+  }
+
+  static List<Interest> signsOfRules(MachineHealthCheckSpec check) {
+    return Stream.concat(
+            machineRules(check).stream()
+                .map(rule -> new Interest(Subject.MACHINE, rule.type, rule.status)),
+            nodeRules(check).stream()
+                .map(rule -> new Interest(Subject.NODE, rule.type, rule.status)))
+        .toList();
   }
 
   private static List<UnhealthyMachineCondition> machineRules(MachineHealthCheckSpec check) {
@@ -225,7 +288,7 @@ record MachineHealth(MachineReason reason, List<String> messages, Instant due) {
   }
 
   /** Empty when the Node has not reported the condition. */
-  private static String status(NodeObserved node, String type) {
+  static String status(NodeObserved node, String type) {
     if (!type.equals("Ready")) {
       return node.getConditions().getOrDefault(type, "");
     }

@@ -29,6 +29,7 @@ import io.clusterapi.model.core.MachineHealthCheck;
 import io.clusterapi.model.core.MachineHealthCheckStatus;
 import io.clusterapi.planning.Activity;
 import io.clusterapi.planning.Note;
+import io.clusterapi.topology.health.HealthExpression.Interest;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -50,6 +51,7 @@ import java.util.stream.Stream;
 public final class MachineHealthCheckController implements Controller<MachineHealthCheck> {
   private static final String SUCCEEDED = "HealthCheckSucceeded";
   private static final String OWNER_REMEDIATED = "OwnerRemediated";
+  private static final String EVALUATED = "ExpressionsEvaluated";
 
   @Override
   public Class<MachineHealthCheck> type() {
@@ -108,7 +110,18 @@ public final class MachineHealthCheckController implements Controller<MachineHea
             paused,
             (paused ? MachineReason.Paused : MachineReason.NotPaused).name(),
             ""));
-    if (!obstacles.admit(Activity.Repair) || isLinkDown(cluster.get(), snapshot)) {
+    if (!obstacles.admit(Activity.Repair)) {
+      return scope.build();
+    }
+    if (isLinkDown(cluster.get(), snapshot)) {
+      setCondition(
+          check,
+          snapshot.now(),
+          Conditions.of(
+              "RemediationAllowed",
+              false,
+              MachineReason.ConnectionDown.name(),
+              "No Machine is checked while the connection to the workload cluster is down"));
       return scope.build();
     }
     if (scope.memory().initializedAt() == 0 && cluster.get().controlPlaneInitialized()) {
@@ -133,18 +146,30 @@ public final class MachineHealthCheckController implements Controller<MachineHea
     Instant initializedAt = Instant.ofEpochMilli(scope.memory().initializedAt());
     Machines selected = Machines.of(snapshot).where(machine -> selects(check, machine.labels()));
     Machines targets = selected.where(machine -> !isExempt(machine.annotations()));
-    Collection<Machine> inQuestion = findInQuestion(targets, check, cluster, snapshot);
+    ExpressionChecks.Cache evaluators = new ExpressionChecks.Cache(snapshot.now());
+    ExpressionChecks expressions = evaluators.of(check);
+    Collection<Machine> inQuestion = findInQuestion(targets, check, expressions, cluster, snapshot);
+    List<String> problems = new ArrayList<>();
     List<Machine> healthy = new ArrayList<>();
     List<Unhealthy> unhealthy = new ArrayList<>();
     for (Machine machine : inQuestion) {
       Optional<NodeObserved> node = MachineSummary.node(machine, snapshot);
       MachineHealth health =
-          MachineHealth.of(machine, check.getSpec(), cluster, node, initializedAt, snapshot.now());
+          MachineHealth.of(
+              machine, check.getSpec(), expressions, cluster, node, initializedAt, snapshot.now());
+      if (health.due() != null) {
+        scope.wakeAt(health.due());
+      }
+      health
+          .problem()
+          .ifPresent(
+              problem ->
+                  problems.add("Machine " + machine.getMetadata().getName() + ", " + problem));
       if (health.isUnhealthy()) {
         unhealthy.add(new Unhealthy(machine, health));
-      } else if (health.due() != null) {
-        scope.wakeAt(health.due());
-      } else if (node.isPresent()
+      } else if (health.due() == null
+          && health.problem().isEmpty()
+          && node.isPresent()
           && (!Objects.isDeleting(machine) || MemberDeletionGuard.holds(machine))) {
         healthy.add(machine);
       }
@@ -170,8 +195,9 @@ public final class MachineHealthCheckController implements Controller<MachineHea
     if (!budget.allowed() && !unhealthy.isEmpty()) {
       scope.because(new Note(MachineReason.RemediationRestricted, budget.objection()));
     }
-    healthy.forEach(machine -> markHealthy(machine, scope));
-    NodeInspection inspection = new NodeInspection(scope);
+    reportExpressions(expressions, problems, scope);
+    healthy.forEach(machine -> markHealthy(machine, evaluators, scope));
+    NodeInspection inspection = new NodeInspection(scope, expressions);
     ExternalRemediation external = new ExternalRemediation(scope);
     external.withdrawAllExcept(() -> notHealthy(selected, inQuestion, healthy));
     List<Machine> inspected = new ArrayList<>();
@@ -184,7 +210,7 @@ public final class MachineHealthCheckController implements Controller<MachineHea
         inspected.add(target.machine());
       }
       if (certain || inspection.confirms(target.machine(), target.health())) {
-        markUnhealthy(target, budget.allowed(), scope);
+        markUnhealthy(target, budget.allowed(), evaluators, scope);
         if (target.health().reason() != MachineReason.HasRemediateAnnotation) {
           failed.add(target.machine());
         }
@@ -192,6 +218,31 @@ public final class MachineHealthCheckController implements Controller<MachineHea
     }
     inspection.forgetAllExcept(inspected);
     new ReplacementLoop(scope).plan(targets, healthy, failed, improved);
+  }
+
+  /** A failure shows here and not on the Machines, whose availability it would lower. */
+  private static void reportExpressions(
+      ExpressionChecks expressions,
+      List<String> problems,
+      PlanningScope<MachineHealthCheck, HealthCheckMemory> scope) {
+    MachineHealthCheck check = scope.object();
+    if (expressions.isEmpty()) {
+      check.getStatus().conditions = Conditions.remove(check.getStatus().conditions, EVALUATED);
+    } else if (problems.isEmpty()) {
+      setCondition(
+          check,
+          scope.now(),
+          Conditions.of(EVALUATED, true, MachineReason.ExpressionsEvaluated.name(), ""));
+    } else {
+      String message =
+          "An expression has no result for %d of the Machines, so it marks none of them. %s"
+              .formatted(problems.size(), problems.get(0));
+      setCondition(
+          check,
+          scope.now(),
+          Conditions.of(EVALUATED, false, MachineReason.ExpressionFailed.name(), message));
+      scope.because(new Note(MachineReason.ExpressionFailed, message));
+    }
   }
 
   /**
@@ -228,19 +279,22 @@ public final class MachineHealthCheckController implements Controller<MachineHea
   private static Collection<Machine> findInQuestion(
       Machines targets,
       MachineHealthCheck check,
+      ExpressionChecks expressions,
       ClusterSummary cluster,
       ClusterSnapshot snapshot) {
     Map<String, Machine> byName = new TreeMap<>();
+    Optional<List<Interest>> signs = MachineHealth.findSigns(check.getSpec(), expressions);
     Stream<Machine> unsettled =
         targets
             .where(
                 machine ->
                     !cluster.controlPlaneInitialized()
-                        || !MachineHealth.isSettled(machine, check.getSpec()))
+                        || signs.isEmpty()
+                        || !MachineHealth.isSettled(machine, signs.get()))
             .list()
             .stream();
     Stream<Machine> suspect =
-        MachineHealth.findSuspectNodes(check.getSpec(), snapshot)
+        MachineHealth.findSuspectNodes(signs.orElse(List.of()), snapshot)
             .flatMap(node -> MachineIndexes.referringTo(node, snapshot))
             .filter(
                 machine ->
@@ -264,7 +318,9 @@ public final class MachineHealthCheckController implements Controller<MachineHea
   }
 
   private static void markHealthy(
-      Machine machine, PlanningScope<MachineHealthCheck, HealthCheckMemory> scope) {
+      Machine machine,
+      ExpressionChecks.Cache evaluators,
+      PlanningScope<MachineHealthCheck, HealthCheckMemory> scope) {
 
     updateMachine(
         machine,
@@ -273,12 +329,14 @@ public final class MachineHealthCheckController implements Controller<MachineHea
             MachineReason.HealthCheckSucceeded,
             "MachineHealthCheck %s finds the Machine healthy",
             scope.object().getMetadata().getName()),
+        evaluators,
         scope);
   }
 
   private static void markUnhealthy(
       Unhealthy unhealthy,
       boolean remediate,
+      ExpressionChecks.Cache evaluators,
       PlanningScope<MachineHealthCheck, HealthCheckMemory> scope) {
     MachineHealthCheck check = scope.object();
     Machine machine = unhealthy.machine();
@@ -314,6 +372,7 @@ public final class MachineHealthCheckController implements Controller<MachineHea
             "marked as unhealthy by MachineHealthCheck %s: %s",
             check.getMetadata().getName(),
             String.join("; ", unhealthy.health().messages())),
+        evaluators,
         scope);
   }
 
@@ -321,11 +380,12 @@ public final class MachineHealthCheckController implements Controller<MachineHea
       Machine machine,
       List<Condition> conditions,
       Note because,
+      ExpressionChecks.Cache evaluators,
       PlanningScope<MachineHealthCheck, HealthCheckMemory> scope) {
     if (machine.getStatus() == null) {
       return; // the Machine's controller has not planned it yet
     }
-    boolean yields = isMarkedByAnother(machine, scope);
+    boolean yields = isMarkedByAnother(machine, evaluators, scope);
     List<Condition> all =
         Conditions.setAll(
             machine.getStatus().conditions,
@@ -350,7 +410,9 @@ public final class MachineHealthCheckController implements Controller<MachineHea
    * mark belongs to the first check, by name, that finds the Machine unhealthy.
    */
   private static boolean isMarkedByAnother(
-      Machine machine, PlanningScope<MachineHealthCheck, HealthCheckMemory> scope) {
+      Machine machine,
+      ExpressionChecks.Cache evaluators,
+      PlanningScope<MachineHealthCheck, HealthCheckMemory> scope) {
     if (!Conditions.isFalse(MachineConditions.conditions(machine), SUCCEEDED)) {
       return false;
     }
@@ -360,7 +422,7 @@ public final class MachineHealthCheckController implements Controller<MachineHea
             .toList();
     return checks.size() > 1
         && checks.stream()
-            .filter(check -> findsUnhealthy(check, machine, scope.snapshot()))
+            .filter(check -> findsUnhealthy(check, evaluators.of(check), machine, scope.snapshot()))
             .map(check -> check.getMetadata().getName())
             .min(String::compareTo)
             .filter(first -> !first.equals(scope.object().getMetadata().getName()))
@@ -368,7 +430,10 @@ public final class MachineHealthCheckController implements Controller<MachineHea
   }
 
   private static boolean findsUnhealthy(
-      MachineHealthCheck check, Machine machine, ClusterSnapshot snapshot) {
+      MachineHealthCheck check,
+      ExpressionChecks expressions,
+      Machine machine,
+      ClusterSnapshot snapshot) {
     ClusterSummary cluster = ClusterSummary.of(snapshot).orElseThrow();
     HealthCheckMemory memory =
         new PlanningScope<>(check, snapshot, HealthCheckMemory.class, HealthCheckMemory.NOTHING)
@@ -377,6 +442,7 @@ public final class MachineHealthCheckController implements Controller<MachineHea
         && MachineHealth.of(
                 machine,
                 check.getSpec(),
+                expressions,
                 cluster,
                 MachineSummary.node(machine, snapshot),
                 Instant.ofEpochMilli(memory.initializedAt()),

@@ -27,6 +27,9 @@ import java.util.stream.Collectors;
 public final class NodeInspection {
   public static final String OPERATION = "inspect-node";
 
+  /** In a request, this field asks for the Node's conditions. In a result, it has them by type. */
+  public static final String NODE_CONDITIONS = "nodeConditions";
+
   /**
    * The result of an inspection counts for this long. If the published state still differs, the
    * Node is read again.
@@ -34,9 +37,12 @@ public final class NodeInspection {
   private static final Duration RESULT_LIFETIME = Duration.ofSeconds(10);
 
   private final PlanningScope<MachineHealthCheck, HealthCheckMemory> scope;
+  private final ExpressionChecks expressions;
 
-  NodeInspection(PlanningScope<MachineHealthCheck, HealthCheckMemory> scope) {
+  NodeInspection(
+      PlanningScope<MachineHealthCheck, HealthCheckMemory> scope, ExpressionChecks expressions) {
     this.scope = scope;
+    this.expressions = expressions;
   }
 
   /**
@@ -48,7 +54,7 @@ public final class NodeInspection {
       return ReusedHosts.hasLostHost(machine, scope.snapshot())
           && !ExternalRemediation.isConfigured(scope.object());
     }
-    String request = request(machine, health.reason());
+    String request = request(machine, health);
     String token = ChildNames.token(machine.getMetadata().getUid(), request);
     Operation inspection = scope.operation(OPERATION, token);
     return switch (inspection.progress()) {
@@ -68,7 +74,7 @@ public final class NodeInspection {
         JsonNode result =
             StoredJson.readJson(inspection.state().flatMap(OperationState::result).orElseThrow());
         Instant stale = Instant.parse(result.path("at").asText()).plus(RESULT_LIFETIME);
-        if (result.path("sick").asBoolean() && scope.now().isBefore(stale)) {
+        if (isConfirmedBy(result, machine, health) && scope.now().isBefore(stale)) {
           yield true;
         }
         repeatAt(inspection, stale);
@@ -79,6 +85,14 @@ public final class NodeInspection {
         yield false;
       }
     };
+  }
+
+  private boolean isConfirmedBy(JsonNode result, Machine machine, MachineHealth health) {
+    if (!health.byExpression()) {
+      return result.path("sick").asBoolean();
+    }
+    ConditionFacts facts = ConditionFacts.inspected(machine, result.path(NODE_CONDITIONS));
+    return !MachineHealth.judge(machine, facts, expressions).messages().isEmpty();
   }
 
   private void repeatAt(Operation inspection, Instant due) {
@@ -104,7 +118,8 @@ public final class NodeInspection {
     }
   }
 
-  private String request(Machine machine, MachineReason reason) {
+  private String request(Machine machine, MachineHealth health) {
+    MachineReason reason = health.reason();
     ObjectNode request = Mapper.json().createObjectNode();
     request.put("namespace", machine.getMetadata().getNamespace());
     request.put("cluster", machine.getSpec().clusterName);
@@ -121,6 +136,9 @@ public final class NodeInspection {
       request.set(
           "conditions",
           Mapper.json().valueToTree(scope.object().getSpec().checks.unhealthyNodeConditions));
+    }
+    if (health.byExpression()) {
+      request.put(NODE_CONDITIONS, true);
     }
     return request.toString();
   }

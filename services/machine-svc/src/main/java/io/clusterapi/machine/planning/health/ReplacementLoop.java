@@ -8,6 +8,7 @@ import io.clusterapi.model.conditions.Replacements;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineHealthCheck;
 import io.clusterapi.model.core.MachineHealthCheckStatus;
+import io.clusterapi.topology.health.HealthExpression.Interest;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -53,11 +54,9 @@ record ReplacementLoop(PlanningScope<MachineHealthCheck, HealthCheckMemory> scop
 
   /** Another check may have found it healthy first, so that this check has never looked at it. */
   private boolean hasSettledReplacement(Machines targets) {
+    List<Interest> signs = MachineHealth.signsOfRules(scope.object().getSpec());
     return scope.memory().failingSince() != 0
-        && targets
-            .where(machine -> MachineHealth.isSettled(machine, scope.object().getSpec()))
-            .list()
-            .stream()
+        && targets.where(machine -> MachineHealth.isSettled(machine, signs)).list().stream()
             .anyMatch(this::isReplacement);
   }
 

@@ -61,6 +61,8 @@ public enum MachineReason implements Reason {
   HasRemediateAnnotation,
   UnhealthyMachine,
   UnhealthyNode,
+  ExpressionsEvaluated,
+  ExpressionFailed,
   NodeStartupTimeout,
   WaitingForRemediation,
   CannotBeRemediated,

@@ -235,6 +235,11 @@ public class RemediationTest {
     world.settle();
     assertThat(names()).isEqualTo(before);
     assertThat(status("mhc").currentHealthy).isEqualTo(3);
+    assertThat(Conditions.reason(status("mhc").conditions, "RemediationAllowed"))
+        .isEqualTo("ConnectionDown");
+    link(true);
+    world.settle();
+    assertThat(Conditions.isTrue(status("mhc").conditions, "RemediationAllowed")).isTrue();
   }
 
   @Test
