@@ -68,7 +68,7 @@ spec:
                       minProperties: 1
                       properties:
                         nodeDeletionTimeoutSeconds:
-                          description: "Maximum time for deleting the Node after the Machine is deleted, in seconds; with 0 there is no limit. Default 10."
+                          description: "Maximum time for deleting the Node, in seconds from the first attempt; with 0 there is no limit. Default 10."
                           format: int32
                           minimum: 0.0
                           type: integer
@@ -96,6 +96,27 @@ spec:
                               format: int32
                               minimum: 0.0
                               type: integer
+                            unhealthyExpressions:
+                              description: CEL expressions; each of them alone makes the Machine unhealthy.
+                              items:
+                                properties:
+                                  expression:
+                                    description: "CEL expression that is true for an unhealthy Machine. The variables machine and node have the methods has_condition(type, status[, reason]) and has_condition_since(type, status[, reason], duration). Without a Node, an expression that uses node is false."
+                                    maxLength: 1024
+                                    minLength: 1
+                                    type: string
+                                  message:
+                                    description: Shown in the Machine's condition HealthCheckSucceeded.
+                                    maxLength: 256
+                                    minLength: 1
+                                    type: string
+                                required:
+                                  - expression
+                                  - message
+                                type: object
+                              maxItems: 10
+                              minItems: 1
+                              type: array
                             unhealthyMachineConditions:
                               description: Conditions of the Machine; each of them alone makes it unhealthy.
                               items:
@@ -204,8 +225,27 @@ spec:
                     machineInfrastructure:
                       description: Infrastructure machine template of the control plane.
                       properties:
+                        template:
+                          description: An empty template that patches fill; alternative to templateRef.
+                          properties:
+                            apiVersion:
+                              description: "API version of the template, as group/version."
+                              maxLength: 317
+                              minLength: 1
+                              pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*\\/[a-z]([-a-z0-9]*[a-z0-9])?$"
+                              type: string
+                            kind:
+                              description: Kind of the template.
+                              maxLength: 63
+                              minLength: 1
+                              pattern: "^[a-zA-Z]([-a-zA-Z0-9]*[a-zA-Z0-9])?$"
+                              type: string
+                          required:
+                            - apiVersion
+                            - kind
+                          type: object
                         templateRef:
-                          description: Reference to the template.
+                          description: Reference to the template; alternative to template.
                           properties:
                             apiVersion:
                               description: "API version of the template, as group/version."
@@ -230,8 +270,6 @@ spec:
                             - kind
                             - name
                           type: object
-                      required:
-                        - templateRef
                       type: object
                     metadata:
                       description: Labels and annotations of the control plane and its Machines.
@@ -324,8 +362,27 @@ spec:
                         - key
                         - effect
                       x-kubernetes-list-type: map
+                    template:
+                      description: An empty control plane template that patches fill; alternative to templateRef.
+                      properties:
+                        apiVersion:
+                          description: "API version of the template, as group/version."
+                          maxLength: 317
+                          minLength: 1
+                          pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*\\/[a-z]([-a-z0-9]*[a-z0-9])?$"
+                          type: string
+                        kind:
+                          description: Kind of the template.
+                          maxLength: 63
+                          minLength: 1
+                          pattern: "^[a-zA-Z]([-a-zA-Z0-9]*[a-zA-Z0-9])?$"
+                          type: string
+                      required:
+                        - apiVersion
+                        - kind
+                      type: object
                     templateRef:
-                      description: Template of the control plane.
+                      description: Reference to the control plane template; alternative to template.
                       properties:
                         apiVersion:
                           description: "API version of the template, as group/version."
@@ -350,8 +407,6 @@ spec:
                         - kind
                         - name
                       type: object
-                  required:
-                    - templateRef
                   type: object
                 infrastructure:
                   description: Template and naming of the infrastructure cluster.
@@ -366,8 +421,27 @@ spec:
                           minLength: 1
                           type: string
                       type: object
+                    template:
+                      description: An empty infrastructure template that patches fill; alternative to templateRef.
+                      properties:
+                        apiVersion:
+                          description: "API version of the template, as group/version."
+                          maxLength: 317
+                          minLength: 1
+                          pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*\\/[a-z]([-a-z0-9]*[a-z0-9])?$"
+                          type: string
+                        kind:
+                          description: Kind of the template.
+                          maxLength: 63
+                          minLength: 1
+                          pattern: "^[a-zA-Z]([-a-zA-Z0-9]*[a-zA-Z0-9])?$"
+                          type: string
+                      required:
+                        - apiVersion
+                        - kind
+                      type: object
                     templateRef:
-                      description: Template of the infrastructure.
+                      description: Reference to the infrastructure template; alternative to template.
                       properties:
                         apiVersion:
                           description: "API version of the template, as group/version."
@@ -392,8 +466,6 @@ spec:
                         - kind
                         - name
                       type: object
-                  required:
-                    - templateRef
                   type: object
                 kubernetesVersions:
                   description: "Kubernetes versions that a Cluster may use, oldest first. An upgrade across several minor versions uses them as intermediate steps."
@@ -627,8 +699,27 @@ spec:
                           bootstrap:
                             description: Template of the Machines' bootstrap configuration.
                             properties:
+                              template:
+                                description: An empty template that patches fill; alternative to templateRef.
+                                properties:
+                                  apiVersion:
+                                    description: "API version of the template, as group/version."
+                                    maxLength: 317
+                                    minLength: 1
+                                    pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*\\/[a-z]([-a-z0-9]*[a-z0-9])?$"
+                                    type: string
+                                  kind:
+                                    description: Kind of the template.
+                                    maxLength: 63
+                                    minLength: 1
+                                    pattern: "^[a-zA-Z]([-a-zA-Z0-9]*[a-zA-Z0-9])?$"
+                                    type: string
+                                required:
+                                  - apiVersion
+                                  - kind
+                                type: object
                               templateRef:
-                                description: Reference to the template.
+                                description: Reference to the template; alternative to template.
                                 properties:
                                   apiVersion:
                                     description: "API version of the template, as group/version."
@@ -653,8 +744,6 @@ spec:
                                   - kind
                                   - name
                                 type: object
-                            required:
-                              - templateRef
                             type: object
                           class:
                             description: "Name of this worker class, by which Clusters refer to it."
@@ -666,7 +755,7 @@ spec:
                             minProperties: 1
                             properties:
                               nodeDeletionTimeoutSeconds:
-                                description: "Maximum time to try deleting the Node after the Machine is deleted, in seconds; 0 tries forever. Default 10."
+                                description: "Maximum time to try deleting the Node, in seconds from the first attempt; 0 tries forever. Default 10."
                                 format: int32
                                 minimum: 0.0
                                 type: integer
@@ -706,6 +795,27 @@ spec:
                                     format: int32
                                     minimum: 0.0
                                     type: integer
+                                  unhealthyExpressions:
+                                    description: CEL expressions; each of them alone makes the Machine unhealthy.
+                                    items:
+                                      properties:
+                                        expression:
+                                          description: "CEL expression that is true for an unhealthy Machine. The variables machine and node have the methods has_condition(type, status[, reason]) and has_condition_since(type, status[, reason], duration). Without a Node, an expression that uses node is false."
+                                          maxLength: 1024
+                                          minLength: 1
+                                          type: string
+                                        message:
+                                          description: Shown in the Machine's condition HealthCheckSucceeded.
+                                          maxLength: 256
+                                          minLength: 1
+                                          type: string
+                                      required:
+                                        - expression
+                                        - message
+                                      type: object
+                                    maxItems: 10
+                                    minItems: 1
+                                    type: array
                                   unhealthyMachineConditions:
                                     description: Conditions of the Machine; each of them alone makes it unhealthy.
                                     items:
@@ -820,8 +930,27 @@ spec:
                           infrastructure:
                             description: Infrastructure machine template of the Machines.
                             properties:
+                              template:
+                                description: An empty template that patches fill; alternative to templateRef.
+                                properties:
+                                  apiVersion:
+                                    description: "API version of the template, as group/version."
+                                    maxLength: 317
+                                    minLength: 1
+                                    pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*\\/[a-z]([-a-z0-9]*[a-z0-9])?$"
+                                    type: string
+                                  kind:
+                                    description: Kind of the template.
+                                    maxLength: 63
+                                    minLength: 1
+                                    pattern: "^[a-zA-Z]([-a-zA-Z0-9]*[a-zA-Z0-9])?$"
+                                    type: string
+                                required:
+                                  - apiVersion
+                                  - kind
+                                type: object
                               templateRef:
-                                description: Reference to the template.
+                                description: Reference to the template; alternative to template.
                                 properties:
                                   apiVersion:
                                     description: "API version of the template, as group/version."
@@ -846,8 +975,6 @@ spec:
                                   - kind
                                   - name
                                 type: object
-                            required:
-                              - templateRef
                             type: object
                           metadata:
                             description: Labels and annotations of the MachineDeployment and its Machines.
@@ -998,8 +1125,27 @@ spec:
                           bootstrap:
                             description: Template of the pool's bootstrap configuration.
                             properties:
+                              template:
+                                description: An empty template that patches fill; alternative to templateRef.
+                                properties:
+                                  apiVersion:
+                                    description: "API version of the template, as group/version."
+                                    maxLength: 317
+                                    minLength: 1
+                                    pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*\\/[a-z]([-a-z0-9]*[a-z0-9])?$"
+                                    type: string
+                                  kind:
+                                    description: Kind of the template.
+                                    maxLength: 63
+                                    minLength: 1
+                                    pattern: "^[a-zA-Z]([-a-zA-Z0-9]*[a-zA-Z0-9])?$"
+                                    type: string
+                                required:
+                                  - apiVersion
+                                  - kind
+                                type: object
                               templateRef:
-                                description: Reference to the template.
+                                description: Reference to the template; alternative to template.
                                 properties:
                                   apiVersion:
                                     description: "API version of the template, as group/version."
@@ -1024,8 +1170,6 @@ spec:
                                   - kind
                                   - name
                                 type: object
-                            required:
-                              - templateRef
                             type: object
                           class:
                             description: "Name of this worker class, by which Clusters refer to it."
@@ -1037,7 +1181,7 @@ spec:
                             minProperties: 1
                             properties:
                               nodeDeletionTimeoutSeconds:
-                                description: "Maximum time for deleting the Node after the Machine is deleted, in seconds; with 0 there is no limit. Default 10."
+                                description: "Maximum time for deleting the Node, in seconds from the first attempt; with 0 there is no limit. Default 10."
                                 format: int32
                                 minimum: 0.0
                                 type: integer
@@ -1063,8 +1207,27 @@ spec:
                           infrastructure:
                             description: Template of the infrastructure pool.
                             properties:
+                              template:
+                                description: An empty template that patches fill; alternative to templateRef.
+                                properties:
+                                  apiVersion:
+                                    description: "API version of the template, as group/version."
+                                    maxLength: 317
+                                    minLength: 1
+                                    pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*\\/[a-z]([-a-z0-9]*[a-z0-9])?$"
+                                    type: string
+                                  kind:
+                                    description: Kind of the template.
+                                    maxLength: 63
+                                    minLength: 1
+                                    pattern: "^[a-zA-Z]([-a-zA-Z0-9]*[a-zA-Z0-9])?$"
+                                    type: string
+                                required:
+                                  - apiVersion
+                                  - kind
+                                type: object
                               templateRef:
-                                description: Reference to the template.
+                                description: Reference to the template; alternative to template.
                                 properties:
                                   apiVersion:
                                     description: "API version of the template, as group/version."
@@ -1089,8 +1252,6 @@ spec:
                                   - kind
                                   - name
                                 type: object
-                            required:
-                              - templateRef
                             type: object
                           metadata:
                             description: Labels and annotations of the MachinePool and its Machines.

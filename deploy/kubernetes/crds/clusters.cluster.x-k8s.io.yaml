@@ -249,7 +249,7 @@ spec:
                           minProperties: 1
                           properties:
                             nodeDeletionTimeoutSeconds:
-                              description: "Maximum time for deleting the Node after the Machine is deleted, in seconds; with 0 there is no limit. Default 10."
+                              description: "Maximum time for deleting the Node, in seconds from the first attempt; with 0 there is no limit. Default 10."
                               format: int32
                               minimum: 0.0
                               type: integer
@@ -277,6 +277,27 @@ spec:
                                   format: int32
                                   minimum: 0.0
                                   type: integer
+                                unhealthyExpressions:
+                                  description: CEL expressions; each of them alone makes the Machine unhealthy.
+                                  items:
+                                    properties:
+                                      expression:
+                                        description: "CEL expression that is true for an unhealthy Machine. The variables machine and node have the methods has_condition(type, status[, reason]) and has_condition_since(type, status[, reason], duration). Without a Node, an expression that uses node is false."
+                                        maxLength: 1024
+                                        minLength: 1
+                                        type: string
+                                      message:
+                                        description: Shown in the Machine's condition HealthCheckSucceeded.
+                                        maxLength: 256
+                                        minLength: 1
+                                        type: string
+                                    required:
+                                      - expression
+                                      - message
+                                    type: object
+                                  maxItems: 10
+                                  minItems: 1
+                                  type: array
                                 unhealthyMachineConditions:
                                   description: Conditions of the Machine; each of them alone makes it unhealthy.
                                   items:
@@ -552,7 +573,7 @@ spec:
                                 minProperties: 1
                                 properties:
                                   nodeDeletionTimeoutSeconds:
-                                    description: "Maximum time to try deleting the Node after the Machine is deleted, in seconds; 0 tries forever. Default 10."
+                                    description: "Maximum time to try deleting the Node, in seconds from the first attempt; 0 tries forever. Default 10."
                                     format: int32
                                     minimum: 0.0
                                     type: integer
@@ -592,6 +613,27 @@ spec:
                                         format: int32
                                         minimum: 0.0
                                         type: integer
+                                      unhealthyExpressions:
+                                        description: CEL expressions; each of them alone makes the Machine unhealthy.
+                                        items:
+                                          properties:
+                                            expression:
+                                              description: "CEL expression that is true for an unhealthy Machine. The variables machine and node have the methods has_condition(type, status[, reason]) and has_condition_since(type, status[, reason], duration). Without a Node, an expression that uses node is false."
+                                              maxLength: 1024
+                                              minLength: 1
+                                              type: string
+                                            message:
+                                              description: Shown in the Machine's condition HealthCheckSucceeded.
+                                              maxLength: 256
+                                              minLength: 1
+                                              type: string
+                                          required:
+                                            - expression
+                                            - message
+                                          type: object
+                                        maxItems: 10
+                                        minItems: 1
+                                        type: array
                                       unhealthyMachineConditions:
                                         description: Conditions of the Machine; each of them alone makes it unhealthy.
                                         items:
@@ -867,6 +909,11 @@ spec:
                                       - name
                                     x-kubernetes-list-type: map
                                 type: object
+                              version:
+                                description: "Not supported, and rejected. Workers have the version in spec.topology.version."
+                                maxLength: 256
+                                minLength: 1
+                                type: string
                             required:
                               - class
                               - name
@@ -891,7 +938,7 @@ spec:
                                 minProperties: 1
                                 properties:
                                   nodeDeletionTimeoutSeconds:
-                                    description: "Maximum time for deleting the Node after the Machine is deleted, in seconds; with 0 there is no limit. Default 10."
+                                    description: "Maximum time for deleting the Node, in seconds from the first attempt; with 0 there is no limit. Default 10."
                                     format: int32
                                     minimum: 0.0
                                     type: integer
@@ -1012,6 +1059,11 @@ spec:
                                       - name
                                     x-kubernetes-list-type: map
                                 type: object
+                              version:
+                                description: "Not supported, and rejected. Workers have the version in spec.topology.version."
+                                maxLength: 256
+                                minLength: 1
+                                type: string
                             required:
                               - class
                               - name

@@ -871,6 +871,9 @@ spec:
                         required:
                           - secret
                         type: object
+                      defer:
+                        description: "Whether cloud-init writes the file in its final stage: after it has mounted disks and created users, and before preKubeadmCommands. Not supported with Ignition."
+                        type: boolean
                       encoding:
                         description: Encoding of the content.
                         enum:

@@ -897,6 +897,9 @@ spec:
                             required:
                               - secret
                             type: object
+                          defer:
+                            description: "Whether cloud-init writes the file in its final stage: after it has mounted disks and created users, and before preKubeadmCommands. Not supported with Ignition."
+                            type: boolean
                           encoding:
                             description: Encoding of the content.
                             enum:
@@ -1651,7 +1654,7 @@ spec:
                           minProperties: 1
                           properties:
                             nodeDeletionTimeoutSeconds:
-                              description: "Maximum time for deleting the Node after the Machine is deleted, in seconds; with 0 there is no limit. Default 10."
+                              description: "Maximum time for deleting the Node, in seconds from the first attempt; with 0 there is no limit. Default 10."
                               format: int32
                               minimum: 0.0
                               type: integer

@@ -233,7 +233,7 @@ spec:
                           minProperties: 1
                           properties:
                             nodeDeletionTimeoutSeconds:
-                              description: "Maximum time for deleting the Node after the Machine is deleted, in seconds; with 0 there is no limit. Default 10."
+                              description: "Maximum time for deleting the Node, in seconds from the first attempt; with 0 there is no limit. Default 10."
                               format: int32
                               minimum: 0.0
                               type: integer

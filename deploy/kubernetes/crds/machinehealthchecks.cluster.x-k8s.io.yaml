@@ -51,6 +51,27 @@ spec:
                       format: int32
                       minimum: 0.0
                       type: integer
+                    unhealthyExpressions:
+                      description: CEL expressions; each of them alone makes the Machine unhealthy.
+                      items:
+                        properties:
+                          expression:
+                            description: "CEL expression that is true for an unhealthy Machine. The variables machine and node have the methods has_condition(type, status[, reason]) and has_condition_since(type, status[, reason], duration). Without a Node, an expression that uses node is false."
+                            maxLength: 1024
+                            minLength: 1
+                            type: string
+                          message:
+                            description: Shown in the Machine's condition HealthCheckSucceeded.
+                            maxLength: 256
+                            minLength: 1
+                            type: string
+                        required:
+                          - expression
+                          - message
+                        type: object
+                      maxItems: 10
+                      minItems: 1
+                      type: array
                     unhealthyMachineConditions:
                       description: Conditions of the Machine; each of them alone makes it unhealthy.
                       items:

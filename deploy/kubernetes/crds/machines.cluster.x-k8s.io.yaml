@@ -116,7 +116,7 @@ spec:
                   minProperties: 1
                   properties:
                     nodeDeletionTimeoutSeconds:
-                      description: "Maximum time for deleting the Node after the Machine is deleted, in seconds; with 0 there is no limit. Default 10."
+                      description: "Maximum time for deleting the Node, in seconds from the first attempt; with 0 there is no limit. Default 10."
                       format: int32
                       minimum: 0.0
                       type: integer
@@ -328,6 +328,10 @@ spec:
                 deletion:
                   description: Progress of the deletion.
                   properties:
+                    nodeDeletionStartTime:
+                      description: "Start of the deletion of the Node, from which its timeout counts."
+                      format: date-time
+                      type: string
                     nodeDrainStartTime:
                       description: "Start of the drain, from which its timeout counts."
                       format: date-time
@@ -451,6 +455,8 @@ spec:
                       type: object
                     systemUUID:
                       type: string
+                    runningInUserNamespace:
+                      type: boolean
                   required:
                     - architecture
                     - bootID
