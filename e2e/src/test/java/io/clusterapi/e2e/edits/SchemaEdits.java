@@ -49,6 +49,7 @@ final class SchemaEdits {
           Map.entry("local.imageTag", "3.6.9-0"),
           Map.entry(".imageRepository", "registry.example.com"),
           Map.entry("Gates.conditionType", "Ready"),
+          Map.entry("Expressions.expression", "node.has_condition('Sample', 'True')"),
           Map.entry(".taints.effect", "PreferNoSchedule"),
           Map.entry("initConfiguration.skipPhases", "addon/kube-proxy"),
           Map.entry(".token", "abcdef.0123456789abcdef"),

@@ -32,9 +32,41 @@ class RealClusterTest {
             cluster.api(), s3.storeManifest(RealCluster.NAMESPACE, RealCluster.STORE));
         new RestoreDrill(cluster).loseTheOnlyMachine();
       }
+      bootWorkerWithDeferredFile(cluster);
 
       cluster.deleteAndCheck();
     }
+  }
+
+  /**
+   * cloud-init writes ordinary files in its first stage, the script of runcmd in the second, and
+   * deferred files in the third. Only a new Machine gets the files of the edited template.
+   */
+  private static void bootWorkerWithDeferredFile(RealCluster cluster) {
+    String old = RealCluster.name(cluster.workers().get(0));
+    cluster.patch(
+        "bootstrap.cluster.x-k8s.io/v1beta2",
+        "KubeadmConfigTemplate",
+        "demo-md-0",
+        """
+        spec:
+          template:
+            spec:
+              files:
+              - {path: /etc/early, content: early}
+              - {path: /etc/late, content: late, defer: true}
+        """);
+    cluster.patch(RealCluster.CORE, "MachineDeployment", "demo-md-0", "spec: {replicas: 2}");
+    cluster.awaitReady(1, 2);
+
+    JsonNode worker =
+        cluster.workers().stream()
+            .filter(machine -> !RealCluster.name(machine).equals(old))
+            .findFirst()
+            .orElseThrow();
+    String script = "/var/lib/cloud/instance/scripts/runcmd";
+    assertThat(cluster.runOn(worker, "cat /etc/late; ls -1tr /etc/late /etc/early " + script))
+        .containsSubsequence("late\n", "/etc/early\n", script + "\n", "/etc/late\n");
   }
 
   private static String providerId(JsonNode object) {
