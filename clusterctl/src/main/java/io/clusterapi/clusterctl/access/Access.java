@@ -89,7 +89,7 @@ public record Access(JsonNode grant, String key) {
    * @param command the program and its arguments
    * @param managementFiles the plug-in's KUBECONFIG
    */
-  public String toKubeconfig(String name, List<String> command, String managementFiles) {
+  public ObjectNode toConfig(String name, List<String> command, String managementFiles) {
     ObjectNode config =
         Mapper.json()
             .createObjectNode()
@@ -129,8 +129,13 @@ public record Access(JsonNode grant, String key) {
             .put("provideClusterInfo", true);
     command.stream().skip(1).forEach(exec.putArray("args")::add);
     exec.putArray("env").addObject().put("name", "KUBECONFIG").put("value", managementFiles);
+    return config;
+  }
+
+  /** {@link #toConfig} as YAML. */
+  public String toKubeconfig(String name, List<String> command, String managementFiles) {
     try {
-      return YAML.writeValueAsString(config);
+      return YAML.writeValueAsString(toConfig(name, command, managementFiles));
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("cannot serialize a JSON tree", e);
     }

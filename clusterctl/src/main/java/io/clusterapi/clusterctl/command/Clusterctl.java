@@ -9,6 +9,9 @@ import io.clusterapi.clusterctl.command.cluster.GatherBundle;
 import io.clusterapi.clusterctl.command.cluster.Validate;
 import io.clusterapi.clusterctl.command.generate.Convert;
 import io.clusterapi.clusterctl.command.generate.Generate;
+import io.clusterapi.clusterctl.command.login.Login;
+import io.clusterapi.clusterctl.command.login.Logout;
+import io.clusterapi.clusterctl.command.login.Revoke;
 import io.clusterapi.clusterctl.command.move.BackupCommand;
 import io.clusterapi.clusterctl.command.move.MoveCommand;
 import io.clusterapi.clusterctl.command.move.RestoreCommand;
@@ -55,6 +58,7 @@ public final class Clusterctl implements Runnable {
 
   private static final List<Task> TASKS =
       List.of(
+          new Task("Sign in", List.of(Login.class, Logout.class, Revoke.class)),
           new Task(
               "Create clusters",
               List.of(Generate.class, Check.class, Topology.class, Convert.class, Qualify.class)),

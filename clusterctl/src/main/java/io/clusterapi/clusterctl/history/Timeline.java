@@ -58,12 +58,11 @@ public final class Timeline {
     JsonNode cause = entry.path("cause");
     String actor =
         by.has("user")
-            ? by.path("user").asText() + " with " + by.path("manager").asText()
+            ? userOf(by) + " with " + by.path("manager").asText()
             : by.path("controller").asText();
     if (cause.isObject()) {
       actor +=
-          ", for %s (%s %s)"
-              .formatted(cause.path("user").asText(), cause.path("reason").asText(), nameOf(cause));
+          ", for %s (%s %s)".formatted(userOf(cause), cause.path("reason").asText(), nameOf(cause));
     }
     String verb =
         switch (entry.path("type").asText()) {
@@ -91,6 +90,14 @@ public final class Timeline {
     if (shown && entry.has("moreChanges")) {
       lines.add(INDENT + "and " + entry.path("moreChanges").asInt() + " more fields");
     }
+  }
+
+  /** People choose their display names, so the user name is shown too. */
+  private static String userOf(JsonNode author) {
+    String user = author.path("user").asText();
+    return author.has("displayName")
+        ? author.path("displayName").asText() + " (" + user + ")"
+        : user;
   }
 
   private static String describeChange(JsonNode change) {

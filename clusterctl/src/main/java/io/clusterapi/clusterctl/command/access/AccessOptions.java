@@ -10,11 +10,12 @@ import io.clusterapi.clusterctl.access.AccessProbe;
 import io.clusterapi.clusterctl.access.AccessRequest;
 import io.clusterapi.clusterctl.command.options.Management;
 import io.clusterapi.clusterctl.command.options.Terminal;
+import io.clusterapi.clusterctl.login.KubeconfigFile;
+import io.clusterapi.clusterctl.login.SavedLogin;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.conversion.Durations;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -102,20 +103,47 @@ final class AccessOptions {
     return access;
   }
 
-  /** The context is named, since the printed kubeconfig may be merged into the management's. */
+  /** After {@code get access --use}, the current context is that of a workload cluster. */
+  void leaveWorkloadContext(Terminal terminal) {
+    Kubeconfig current = management.read(terminal);
+    new KubeconfigFile(current.file())
+        .findManagementContext(Optional.of(current.context()))
+        .ifPresent(management::switchContext);
+  }
+
+  /** The context's name has the management plane, since several may have such a cluster. */
+  void use(Access access, String program, Terminal terminal) {
+    Kubeconfig plane = management.read(terminal);
+    String name = plane.server().getAuthority() + "/" + contextName(terminal);
+    KubeconfigFile file = new KubeconfigFile(management.files(terminal).get(0).toAbsolutePath());
+    file.use(
+        access.toConfig(name, pluginCommand(program, terminal), files(terminal)), plane.context());
+    terminal.out().printf("The current context of %s is %s.%n", file.path(), name);
+    terminal
+        .out()
+        .println(
+            "To return to the management plane: kubectl config use-context " + plane.context());
+  }
+
   String describe(Access access, String program, Terminal terminal) {
-    String namespace = request(terminal).namespace();
     return access.toKubeconfig(
-        "%s/%s/%s".formatted(namespace, cluster, role),
-        List.of(
-            program,
-            "credential",
-            cluster,
-            "--namespace=" + namespace,
-            "--role=" + role,
-            "--duration=" + duration,
-            "--kubeconfig-context=" + management.read(terminal).context()),
-        files(terminal));
+        contextName(terminal), pluginCommand(program, terminal), files(terminal));
+  }
+
+  private String contextName(Terminal terminal) {
+    return "%s/%s/%s".formatted(request(terminal).namespace(), cluster, role);
+  }
+
+  /** The context is named, since the printed kubeconfig may be merged into the management's. */
+  private List<String> pluginCommand(String program, Terminal terminal) {
+    return List.of(
+        program,
+        "credential",
+        cluster,
+        "--namespace=" + request(terminal).namespace(),
+        "--role=" + role,
+        "--duration=" + duration,
+        "--kubeconfig-context=" + management.read(terminal).context());
   }
 
   private AccessRequest request(Terminal terminal) {
@@ -135,13 +163,18 @@ final class AccessOptions {
 
   private AccessCache cache(Terminal terminal) {
     Kubeconfig plane = management.read(terminal);
-    return AccessCache.in(
-        Path.of(terminal.environment().getOrDefault("HOME", System.getProperty("user.home"))),
-        List.of(
-            files(terminal),
-            plane.context(),
-            plane.server().toString(),
-            request(terminal).toString()));
+    AccessCache cache =
+        AccessCache.in(
+            KubeconfigFile.home(terminal.environment()),
+            List.of(
+                files(terminal),
+                plane.context(),
+                plane.server().toString(),
+                request(terminal).toString()));
+    // A login's certificates must end with it, since the next login may be another user's.
+    return SavedLogin.find(new KubeconfigFile(plane.file()), plane.context())
+        .map(login -> new AccessCache(login.directory().resolve(cache.file().getFileName())))
+        .orElse(cache);
   }
 
   private String files(Terminal terminal) {

@@ -1,5 +1,6 @@
 package io.clusterapi.clusterctl.command.access;
 
+import io.clusterapi.clusterctl.command.login.GetSessions;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
@@ -7,11 +8,12 @@ import picocli.CommandLine.Spec;
 /** {@code get}. */
 @Command(
     name = "get",
-    description = "Prints kubeconfigs, certificate expiry dates and safety reports.",
+    description = "Prints kubeconfigs, certificate expiry dates, sessions and safety reports.",
     subcommands = {
       GetKubeconfig.class,
       GetAccess.class,
       GetAccount.class,
+      GetSessions.class,
       GetCertificates.class,
       GetSafety.class
     },

@@ -1,5 +1,6 @@
 package io.clusterapi.clusterctl.command.access;
 
+import io.clusterapi.clusterctl.access.Access;
 import io.clusterapi.clusterctl.command.options.Terminal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -10,7 +11,12 @@ import picocli.CommandLine.Option;
     name = "access",
     description =
         "Prints a kubeconfig with short-lived personal credentials for a workload cluster.",
-    footer = {"", "Example:", "  clusterctl get access demo --role edit > demo.kubeconfig"})
+    footer = {
+      "",
+      "Examples:",
+      "  clusterctl get access demo --use",
+      "  clusterctl get access demo --role edit > demo.kubeconfig"
+    })
 final class GetAccess implements Runnable {
   private final Terminal terminal;
 
@@ -23,13 +29,25 @@ final class GetAccess implements Runnable {
       description = "Command that kubectl runs to start clusterctl. Default: clusterctl.")
   private String program;
 
+  @Option(
+      names = "--use",
+      description =
+          "Adds the context to your kubeconfig and makes it the current one, instead of printing it.")
+  private boolean use;
+
   GetAccess(Terminal terminal) {
     this.terminal = terminal;
   }
 
   @Override
   public void run() {
-    terminal.data().print(options.describe(options.renew(terminal), program, terminal));
+    options.leaveWorkloadContext(terminal);
+    Access access = options.renew(terminal);
+    if (use) {
+      options.use(access, program, terminal);
+      return;
+    }
+    terminal.data().print(options.describe(access, program, terminal));
     terminal.data().flush();
   }
 }

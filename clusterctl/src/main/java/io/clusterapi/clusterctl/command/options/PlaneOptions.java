@@ -38,6 +38,11 @@ public class PlaneOptions {
     return Kubeconfig.read(files(terminal), Optional.ofNullable(context));
   }
 
+  /** Takes this context instead of the one that the options select. */
+  public void switchContext(String name) {
+    context = name;
+  }
+
   public List<Path> files(Terminal terminal) {
     return Kubeconfig.find(
         Optional.ofNullable(kubeconfig), terminal.environment(), terminal.workingDirectory());

@@ -1,0 +1,154 @@
+package io.clusterapi.clusterctl.login;
+
+import io.clusterapi.certificates.Fingerprint;
+import io.clusterapi.certificates.Pem;
+import io.clusterapi.certificates.PemException;
+import io.clusterapi.certificates.Signers;
+import io.clusterapi.clusterctl.Failure;
+import java.net.Socket;
+import java.net.URI;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.X509ExtendedTrustManager;
+
+/**
+ * Decides which CA verifies the gateway. An unknown CA needs the user's consent, by its fingerprint
+ * or by an answer.
+ *
+ * @param remembered the CA of an earlier login to this server, as PEM
+ * @param expected the value of {@code --ca-fingerprint}
+ * @param consent asks the user a question; empty if there is no terminal
+ */
+public record ServerTrust(
+    URI server,
+    Optional<String> remembered,
+    Optional<Fingerprint> expected,
+    Optional<Predicate<String>> consent) {
+
+  /** Returns the CA as PEM; empty if the computer's own authorities verify the server. */
+  public Optional<String> establish() {
+    if (remembered.isPresent() && verifies(remembered)) {
+      return remembered;
+    }
+    if (verifies(Optional.empty())) {
+      return Optional.empty();
+    }
+    X509Certificate authority = fetchAuthority();
+    Optional<String> pem = Optional.of(Pem.encode(authority));
+    check(server, pem);
+    approve(authority);
+    return pem;
+  }
+
+  /** Fails unless the CA verifies the server's certificate and name. */
+  public static void check(URI server, Optional<String> authority) {
+    LoginApi.trusting(server, authority).describe();
+  }
+
+  private boolean verifies(Optional<String> authority) {
+    try {
+      check(server, authority);
+      return true;
+    } catch (LoginApi.Untrusted | PemException e) {
+      return false;
+    }
+  }
+
+  private X509Certificate fetchAuthority() {
+    ChainReader reader = new ChainReader();
+    String offered =
+        new LoginApi(server, Optional.of(reader)).describe().path("certificateAuthority").asText();
+    List<X509Certificate> candidates = new ArrayList<>(parseOffered(offered));
+    candidates.add(reader.chain.get(reader.chain.size() - 1));
+    return Signers.find(reader.chain, candidates)
+        .orElseThrow(
+            () ->
+                new LoginApi.Untrusted(
+                    server, "this computer does not know the CA that signed it"));
+  }
+
+  private static List<X509Certificate> parseOffered(String pem) {
+    try {
+      return Pem.certificates(pem);
+    } catch (PemException none) {
+      return List.of();
+    }
+  }
+
+  private void approve(X509Certificate authority) {
+    Fingerprint found = Fingerprint.of(authority);
+    if (expected.isPresent()) {
+      if (!expected.get().equals(found)) {
+        throw new Failure(
+            "The CA of %s has the fingerprint %s, which is not that of --ca-fingerprint."
+                .formatted(server, found),
+            "Someone may be intercepting the connection. Check the URL, and ask your administrator.");
+      }
+      return;
+    }
+    String finding =
+        "%s has a certificate from %s, with the fingerprint %s."
+            .formatted(
+                server,
+                remembered.isPresent()
+                    ? "another CA than at your last login"
+                    : "a CA that this computer does not trust",
+                found);
+    if (consent.isEmpty()
+        || !consent
+            .get()
+            .test(finding + "\nCompare it with your administrator's. Trust this CA? [y/N] ")) {
+      throw new Failure(
+          finding,
+          "Get the fingerprint from your administrator, and pass it with --ca-fingerprint.");
+    }
+  }
+
+  /** Verifies nothing. Its one request fetches a public CA, and sends no secret. */
+  private static final class ChainReader extends X509ExtendedTrustManager {
+    private volatile List<X509Certificate> chain = List.of();
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] presented, String type) {
+      chain = List.of(presented);
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] presented, String type, Socket socket) {
+      checkServerTrusted(presented, type);
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] presented, String type, SSLEngine engine) {
+      checkServerTrusted(presented, type);
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] presented, String type)
+        throws CertificateException {
+      throw new CertificateException("this is a client");
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] presented, String type, Socket socket)
+        throws CertificateException {
+      checkClientTrusted(presented, type);
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] presented, String type, SSLEngine engine)
+        throws CertificateException {
+      checkClientTrusted(presented, type);
+    }
+
+    @Override
+    public X509Certificate[] getAcceptedIssuers() {
+      return new X509Certificate[0];
+    }
+  }
+}
