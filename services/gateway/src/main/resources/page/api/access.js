@@ -35,7 +35,7 @@ export async function personalKubeconfig({ namespace, name }, role) {
   const kind = accessGrantKind();
   const spec = { clusterName: name, role, publicKey: await pem("PUBLIC KEY", "spki", keys.publicKey) };
   const body = { apiVersion: kind.apiVersion, kind: kind.kind, metadata: { name: `${name}-${crypto.randomUUID().slice(0, 8)}` }, spec };
-  const granted = await awaitGrant((await request(pathOf(kind, namespace), { method: "POST", body })).metadata);
+  const granted = await awaitGrant((await request(`${pathOf(kind, namespace)}?fieldManager=page`, { method: "POST", body })).metadata);
   const id = `${namespace}/${name}/${role}`;
   const cluster = { server: granted.server, "tls-server-name": granted.serverName, "certificate-authority-data": btoa(granted.authorities) };
   const user = { "client-certificate-data": btoa(granted.certificate), "client-key-data": btoa(await pem("PRIVATE KEY", "pkcs8", keys.privateKey)) };

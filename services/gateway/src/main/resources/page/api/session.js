@@ -6,6 +6,8 @@ import { forgetRights } from "./rights.js";
 
 const PATH = "/auth/session";
 const RETURN_TO = "capi-return-to";
+/** Set from a sign-out until the next sign-in, so that the issuer asks who is there. */
+const SIGNED_OUT = "capi-signed-out";
 
 export const session = {
   /** The gateway's description of the user; undefined while nobody is signed in. */
@@ -63,6 +65,7 @@ export async function signIn(proof) {
   try {
     const { key, ...user } = await request(PATH, { method: "POST", body: proof });
     sessionKey.set(key);
+    localStorage.removeItem(SIGNED_OUT);
     become(user);
   } catch (error) {
     resume(error.message);
@@ -71,7 +74,7 @@ export async function signIn(proof) {
 
 export function signInAtIssuer() {
   sessionStorage.setItem(RETURN_TO, location.hash);
-  location.assign("/auth/oidc/start");
+  location.assign(`/auth/oidc/start${localStorage.getItem(SIGNED_OUT) ? "?prompt=login" : ""}`);
 }
 
 /** Forgets the key even if the gateway does not answer: the cookie alone opens nothing. */
@@ -80,6 +83,7 @@ export async function signOut() {
   Object.assign(session, { user: undefined, checking: true });
   drawNow();
   await request(PATH, { method: "DELETE" }).catch(() => {});
+  localStorage.setItem(SIGNED_OUT, "true");
   sessionKey.set("");
   become(undefined);
 }

@@ -9,8 +9,8 @@ import { capitalized, spaced } from "./words.js";
  * @property {"request" | "act" | "status"} level
  * @property {{kind: string, name: string}} object
  * @property {{reason: string, message: string}[]} [acts]
- * @property {{user?: string, manager?: string, controller?: string}} [by]
- * @property {{user: string, at: string, reason: string}} [cause]
+ * @property {{user?: string, displayName?: string, manager?: string, controller?: string}} [by]
+ * @property {{user: string, displayName?: string, at: string, reason: string}} [cause]
  * @property {{path: string, before?: any, after?: any, hidden?: boolean}[]} [changes]
  */
 
@@ -32,8 +32,9 @@ export function describeEntry({ type, level, acts = [] }) {
 
 /** Who made the change, and who asked for it. @param {Entry} entry */
 export function authorOf({ by = {}, cause }) {
-  if (by.user) return by.manager ? `${by.user} with ${by.manager === "page" ? "the web UI" : by.manager}` : by.user;
-  return [by.controller, cause?.user && `for ${cause.user}`].filter(Boolean).join(" ");
+  const person = by.displayName ?? by.user;
+  if (by.user) return by.manager ? `${person} with ${by.manager === "page" ? "the web UI" : by.manager}` : person;
+  return [by.controller, cause?.user && `for ${cause.displayName ?? cause.user}`].filter(Boolean).join(" ");
 }
 
 /** A value of a changed field, as one short line. */

@@ -10,6 +10,7 @@ import { placeRefusals } from "../model/changes.js";
 import { isDeleting, isPaused, isTrue, machineGroups } from "../model/objects.js";
 import { capitalized } from "../model/words.js";
 import { deleteForm, pauseForm, resumeForm, scaleForm, variablesForm } from "./change-forms.js";
+import { accessCommands } from "./command-line.js";
 import { refusals } from "./fields.js";
 import { planView } from "./plan.js";
 import { redraw } from "./redraw.js";
@@ -68,7 +69,8 @@ export class Actions {
       this.#report(personalKubeconfig(cluster.metadata, role).then((text) => save(`${name}-${role}`, text)));
     };
     return roles.length === 0 ? nothing : html`<select aria-label="Personal kubeconfig for one hour" @change=${choose}>
-      <option value="" selected hidden>Access for 1 h</option>${roles.map((role) => html`<option value=${role}>as ${role}</option>`)}</select>`;
+      <option value="" selected hidden>Access for 1 h</option>${roles.map((role) => html`<option value=${role}>as ${role}</option>`)}</select>
+      ${accessCommands(cluster.metadata, roles)}`;
   }
 
   /** The button that deletes a DeletionRequest. It destroys nothing, so it needs no plan. */

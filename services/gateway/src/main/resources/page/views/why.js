@@ -40,7 +40,7 @@ function entryView(entry, previous, chosen, now) {
       <div>
         <p><b>${title}</b> <a class="subject" href=${linkWith({ object: subjectOf(entry) })}>${entry.object.kind} ${entry.object.name}</a></p>
         ${reasons.slice(0, FIRST_REASONS).map(reasonView)}
-        <div class="by"><span>${authorOf(entry)}</span>
+        <div class="by"><span title=${entry.by?.user ?? entry.cause?.user ?? nothing}>${authorOf(entry)}</span>
           ${rest.length > 0 ? html`<details><summary>${count(rest.length, "more reason")}</summary>${rest.map(reasonView)}</details>` : nothing}
           ${changesOf(entry)}</div>
       </div>
