@@ -41,6 +41,12 @@ final class Archive implements Store {
   private final ArchiveIndex<MovePlan> index;
   private final Map<String, String> parts = new HashMap<>();
 
+  /**
+   * Opening it reads the names of all entries, so the pages share it. It closes itself when the
+   * archive is collected.
+   */
+  private ZipFile zip;
+
   /** Writes an archive with the given writer. */
   interface Content {
     void write(ArchiveWriter writer, OutputStream out) throws IOException;
@@ -212,7 +218,10 @@ final class Archive implements Store {
 
   @Override
   public List<MoveItem> read(List<MoveEntry> page) {
-    try (ZipFile zip = new ZipFile(file.toFile())) {
+    try {
+      if (zip == null) {
+        zip = new ZipFile(file.toFile());
+      }
       List<MoveItem> items = new ArrayList<>();
       for (MoveEntry entry : page) {
         String part = parts.get(entry.key());

@@ -85,18 +85,31 @@ final class YoungerHosts {
     plane.settle(move);
     List<ClusterName> clusters = move.clusters().stream().map(ClusterName::parse).toList();
     PlaneComparison comparison = compare(clusters);
-    for (ClusterName cluster : clusters) {
-      for (Batch batch : split(cluster, comparison)) {
-        HostAdoption adoption = examine(batch);
-        if (adoption.changesMachines()) {
-          batch.services().forEach(owner -> plane.backups(owner).adopt(move.id(), adoption));
-          plane.settle(move);
-        }
-        report(adoption);
+    // A cluster's next batch must see its last one. Settling costs a pass over the fleet, so the
+    // clusters share it.
+    List<List<Batch>> batches = clusters.stream().map(one -> split(one, comparison)).toList();
+    int rounds = batches.stream().mapToInt(List::size).max().orElse(0);
+    for (int round = 0; round < rounds; round++) {
+      boolean changed = false;
+      for (List<Batch> ofCluster : batches) {
+        changed |= round < ofCluster.size() && store(ofCluster.get(round), move);
+      }
+      if (changed) {
+        plane.settle(move);
       }
     }
     updateHolds(move, clusters);
     plane.finish(plane.advance(move, Move.Phase.COMMITTED), List::of);
+  }
+
+  /** Returns whether it has changed any Machine. */
+  private boolean store(Batch batch, Move move) {
+    HostAdoption adoption = examine(batch);
+    if (adoption.changesMachines()) {
+      batch.services().forEach(owner -> plane.backups(owner).adopt(move.id(), adoption));
+    }
+    report(adoption);
+    return adoption.changesMachines();
   }
 
   /** The specs may be out of date, so a cluster stays held if they would add or end a Machine. */
