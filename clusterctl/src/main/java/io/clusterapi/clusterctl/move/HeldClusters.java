@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -18,8 +19,8 @@ public final class HeldClusters {
   private static final int MOST_REASONS = 20;
 
   private static final String ADOPT_LATER =
-      "To adopt an instance that has joined its cluster in the meantime, run clusterctl restore"
-          + " FILE again.";
+      "To adopt an instance that has joined its cluster in the meantime, run the same restore"
+          + " again.";
   private static final String OF_ANOTHER_PLANE =
       "A cluster that exists only in the cloud may belong to another management plane. If so,"
           + " do not touch its instances.";
@@ -77,21 +78,50 @@ public final class HeldClusters {
             cluster + " is not held.", "Write the name as clusterctl restore --status shows it.");
       }
     }
-    if (force) {
-      try {
-        listDeletions(clusters, new ReleaseForecast(plane, clusters, false, out));
-      } catch (Failure failure) {
-        out.accept("Warning: cannot tell which Machines will be deleted: " + failure.getMessage());
-      }
-    } else {
+    if (!force) {
       out.accept("Comparing the objects with the cloud resources");
-      ReleaseForecast forecast = new ReleaseForecast(plane, clusters, true, out);
-      refuseObstacles(clusters, forecast);
-      listDeletions(clusters, forecast);
     }
+    forecast(clusters, force)
+        .ifPresent(
+            forecast -> {
+              refuseSecondInit(clusters, forecast);
+              if (!force) {
+                refuseObstacles(clusters, forecast);
+              }
+              listDeletions(clusters, forecast);
+            });
     // cluster-svc is the last, so an interrupted release still shows as held to release 0.7.
     plane.owners().forEach(owner -> plane.backups(owner).resumeAll(clusters));
     clusters.forEach(cluster -> out.accept("Released " + cluster + "."));
+  }
+
+  /** A forced release must work even if the comparison does not. */
+  private Optional<ReleaseForecast> forecast(List<ClusterName> clusters, boolean force) {
+    try {
+      return Optional.of(new ReleaseForecast(plane, clusters, !force, out));
+    } catch (Failure failure) {
+      if (!force) {
+        throw failure;
+      }
+      out.accept("Warning: cannot tell which Machines will be deleted: " + failure.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  /** Two control planes with different etcd clusters would serve one endpoint. */
+  private static void refuseSecondInit(List<ClusterName> clusters, ReleaseForecast forecast) {
+    for (ClusterName cluster : clusters) {
+      List<String> instances = forecast.findInitializedInstances(cluster);
+      if (!instances.isEmpty()) {
+        throw new Failure(
+            ("The stored state of %s is older than its first control plane instance. A release"
+                    + " would run kubeadm init again, beside these instances:\n- %s")
+                .formatted(cluster, String.join("\n- ", instances)),
+            "Nothing was released, and --force does not change that. Use a newer backup, or delete"
+                + " these instances to create the cluster again.\n"
+                + ADOPT_LATER);
+      }
+    }
   }
 
   private void listDeletions(List<ClusterName> clusters, ReleaseForecast forecast) {

@@ -2,6 +2,7 @@ package io.clusterapi.clusterctl.move;
 
 import io.clusterapi.clusterctl.OperationObjects;
 import io.clusterapi.model.Owner;
+import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.archive.Pages;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.move.CloudAccount;
@@ -50,6 +51,7 @@ final class PlaneComparison {
 
   private final Set<String> marksInCloud = new HashSet<>();
   private final Map<ClusterName, List<Owned>> byCluster = new HashMap<>();
+  private final Map<ClusterName, List<String>> unknownHosts = new HashMap<>();
   private ClusterIndex index;
 
   /** The hosts of a cluster: those that the plane knows, and those that only a cloud has. */
@@ -85,6 +87,7 @@ final class PlaneComparison {
     PlaneComparison comparison = new PlaneComparison(plane, out);
     comparison.compareStored(wanted);
     comparison.users.forEach(comparison::search);
+    comparison.nameUnsearched();
     comparison.differences.keySet().removeIf(wanted.negate());
     return comparison;
   }
@@ -116,6 +119,11 @@ final class PlaneComparison {
     return Optional.ofNullable(hosts.get(cluster))
         .filter(
             any -> withCreations(cluster).stream().noneMatch(one -> one.type() == Type.UNCHECKED));
+  }
+
+  /** The instances that the cloud has of a cluster, and the management plane lacks. */
+  List<String> findUnknownHosts(ClusterName cluster) {
+    return unknownHosts.getOrDefault(cluster, List.of());
   }
 
   /** None if the search shows no host of the cluster at all, since the account may be wrong. */
@@ -234,6 +242,18 @@ final class PlaneComparison {
     }
   }
 
+  /** The regions and accounts of most clouds are known only from stored clusters. */
+  private void nameUnsearched() {
+    for (Owner owner : plane.owners()) {
+      if (ProviderCatalog.of(owner).isPresent()
+          && users.keySet().stream().noneMatch(place -> place.provider() == owner)) {
+        out.accept(
+            "  did not search %s for unknown clusters: no stored cluster uses it"
+                .formatted(owner.id()));
+      }
+    }
+  }
+
   private void search(Place place, Set<ClusterName> there) {
     String where = place.provider().id() + " " + place.account();
     CloudSearch found =
@@ -251,9 +271,13 @@ final class PlaneComparison {
       findAdopter(resource)
           .filter(there::contains)
           .ifPresent(cluster -> hosts.get(cluster).younger().add(resource));
-      findAffected(resource)
-          .forEach(
-              cluster -> add(cluster, Type.MADE, place.provider().id() + " " + resource.title()));
+      for (ClusterName cluster : findAffected(resource)) {
+        add(cluster, Type.MADE, place.provider().id() + " " + resource.title());
+        if (resource.host() != null
+            && new ClusterName(resource.host().namespace(), cluster.name()).covers(cluster)) {
+          unknownHosts.computeIfAbsent(cluster, any -> new ArrayList<>()).add(resource.title());
+        }
+      }
     }
   }
 

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * What the release of held clusters would do with their present specs. It first has their
@@ -31,18 +32,21 @@ final class ReleaseForecast {
   private final Map<ClusterName, Set<Difference>> differences = new HashMap<>();
   private final Map<ClusterName, Set<Difference>> topologyFailures = new HashMap<>();
   private final Set<ClusterName> stored = new HashSet<>();
+  private final Set<ClusterName> uninitialized = new HashSet<>();
   private final PlaneComparison comparison;
   private final ClusterIndex compared;
 
   /**
-   * @param asksCloud false to learn only what the planners would do
+   * @param asksCloud false to ask it only if a control plane would be initialized
    */
   ReleaseForecast(
       Plane plane, Collection<ClusterName> held, boolean asksCloud, Consumer<String> out) {
     ClusterIndex wanted = new ClusterIndex(held);
+    List<MoveEntry> objects =
+        plane.entries().stream().filter(entry -> entry.type() == MoveEntry.Type.OBJECT).toList();
+    Set<String> keys = objects.stream().map(MoveEntry::key).collect(Collectors.toSet());
     List<MoveEntry> entries =
-        plane.entries().stream()
-            .filter(entry -> entry.type() == MoveEntry.Type.OBJECT)
+        objects.stream()
             .filter(entry -> READ_KINDS.contains(entry.kind()))
             .filter(entry -> wanted.overlaps(PlaneComparison.clusterOf(entry)))
             .toList();
@@ -55,6 +59,7 @@ final class ReleaseForecast {
         for (MoveItem item : plane.read(page)) {
           if (machines) {
             noteDeletion(item, deleting);
+            noteMember(item, keys);
           } else {
             settle(plane, id, item, deleting);
           }
@@ -62,7 +67,7 @@ final class ReleaseForecast {
       }
     }
     comparison =
-        asksCloud
+        asksCloud || !uninitialized.isEmpty()
             ? PlaneComparison.of(plane, wanted::overlaps, out)
             : PlaneComparison.ofPlanners(plane, wanted::overlaps);
     comparison.differences().forEach((cluster, found) -> found.forEach(one -> add(cluster, one)));
@@ -80,6 +85,9 @@ final class ReleaseForecast {
     }
     ClusterName cluster = PlaneComparison.clusterOf(item.entry());
     stored.add(cluster);
+    if (awaitsInit(item.content())) {
+      uninitialized.add(cluster);
+    }
     if (item.content().path("spec").has("topology")) {
       for (Difference found :
           plane
@@ -118,6 +126,27 @@ final class ReleaseForecast {
     }
   }
 
+  /** A Cluster without a finalizer was applied after the restore, and owns no instance. */
+  private static boolean awaitsInit(JsonNode cluster) {
+    return cluster.at("/spec/controlPlaneRef/kind").asText().equals("KubeadmControlPlane")
+        && !cluster.at("/status/initialization/controlPlaneInitialized").asBoolean()
+        && !cluster.at("/metadata/finalizers").isEmpty()
+        && !isDeleting(cluster);
+  }
+
+  /** A provider that has the object of the first instance finds that instance again. */
+  private void noteMember(MoveItem machine, Set<String> keys) {
+    JsonNode instance = machine.content().at("/spec/infrastructureRef");
+    if (machine.content().at("/metadata/labels").has(Groups.CONTROL_PLANE_LABEL)
+        && keys.contains(
+            MoveEntry.key(
+                instance.path("kind").asText(),
+                machine.entry().namespace(),
+                instance.path("name").asText()))) {
+      uninitialized.remove(PlaneComparison.clusterOf(machine.entry()));
+    }
+  }
+
   private static boolean isDeleting(JsonNode object) {
     return object.path("metadata").has("deletionTimestamp");
   }
@@ -139,6 +168,14 @@ final class ReleaseForecast {
       all.addAll(comparison.withCreations(cluster));
     }
     return all;
+  }
+
+  /** The instances beside which the release would run {@code kubeadm init} again. */
+  List<String> findInitializedInstances(ClusterName held) {
+    return compared.overlapping(held).stream()
+        .filter(uninitialized::contains)
+        .flatMap(cluster -> comparison.findUnknownHosts(cluster).stream())
+        .toList();
   }
 
   /** The Machines that the release would delete or replace. */

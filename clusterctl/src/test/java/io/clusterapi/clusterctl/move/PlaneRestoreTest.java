@@ -190,7 +190,7 @@ class PlaneRestoreTest {
             "Held: team/web",
             "  made: aws i-2",
             "  made: aws i-11")
-        .anyMatch(line -> line.contains("run clusterctl restore FILE again"))
+        .anyMatch(line -> line.contains("run the same restore again"))
         .anyMatch(line -> line.contains("may belong to another management plane"))
         .contains("  clusterctl restore --release elsewhere/web --force")
         .noneMatch(line -> line.contains("team/web --force"));
@@ -290,6 +290,33 @@ class PlaneRestoreTest {
     providerFinds();
     held().release(List.of(WEB), false);
     assertThat(held().report()).isFalse();
+  }
+
+  @Test
+  void notEvenAForcedReleaseInitializesAControlPlaneBesideUnknownInstances() {
+    cloudHas(younger("team", "i-2"));
+    restore();
+    target.put(
+        "Cluster",
+        "team/web/web",
+        "{'metadata':{'finalizers':['f']},'spec':{'controlPlaneRef':{'kind':'KubeadmControlPlane'}}}");
+    assertThatThrownBy(() -> held().release(List.of(WEB), true))
+        .hasMessageContainingAll("kubeadm init again", "i-2");
+
+    target.put(
+        "Machine",
+        "team/web/web-0",
+        "{'metadata':{'labels':{'cluster.x-k8s.io/control-plane':''}},"
+            + "'spec':{'infrastructureRef':{'kind':'AWSMachine','name':'web-0'}}}");
+    held().release(List.of(WEB), true);
+    assertThat(held().report()).isFalse();
+  }
+
+  @Test
+  void aCloudThatNoStoredClusterUsesIsNamedAsUnsearched() {
+    PlaneComparison.run(target.plane(), any -> true, printed::add);
+
+    assertThat(printed).singleElement().asString().contains("did not search aws");
   }
 
   @Test
