@@ -26,11 +26,11 @@ record Disaster(
   }
 
   enum Activity {
-    CREATION(200),
-    SCALING(100),
+    CREATION(160),
+    SCALING(80),
     UPGRADE(300),
-    ROTATION(900),
-    DELETION(150);
+    ROTATION(700),
+    DELETION(80);
 
     /** About the records of its larger variants. */
     private final int length;
@@ -59,7 +59,6 @@ record Disaster(
   @Override
   public String toString() {
     return "%s,%s,%s,variant %d, saved at %d, struck at %d"
-        .formatted(
-            fault, activity, ofClass ? "class" : "plain", variant, saved, struck);
+        .formatted(fault, activity, ofClass ? "class" : "plain", variant, saved, struck);
   }
 }

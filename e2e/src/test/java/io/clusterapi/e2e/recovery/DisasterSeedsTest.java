@@ -12,14 +12,21 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A {@link Disaster} strikes the management plane, and an operator recovers it by the manual. {@code
- * capi.disasters.first} and {@code capi.disasters.seeds} choose a range of seeds, {@code
+ * A {@link Disaster} strikes the management plane, and an operator recovers it by the manual.
+ * {@code capi.disasters.first} and {@code capi.disasters.seeds} choose a range of seeds, {@code
  * capi.disasters.list} names single ones, and {@code capi.simulation.only} is a pattern for the
  * disasters, such as {@code LOST,.*}.
  */
 @Tag("ci")
 @Tag("simulated")
 class DisasterSeedsTest {
+  /** Without a delay, most activities would end while the backup is written. */
+  private static final Map<String, String> SLOW_INSTANCES =
+      Map.of(
+          "capi.simulator.aws.delay.instance",
+          "300",
+          "capi.simulator.aws.delay.termination",
+          "300");
 
   static LongStream seeds() {
     String listed = System.getProperty("capi.disasters.list", "");
@@ -45,12 +52,13 @@ class DisasterSeedsTest {
       outcome =
           simulation.inside(
               () -> {
-                Stack stack = Stack.start(simulation.folder(), List.of("aws"), Map.of());
+                Stack stack = Stack.start(simulation.folder(), List.of("aws"), SLOW_INSTANCES);
                 return new Story(disaster, stack, simulation.folder()).run();
               });
     } catch (AssertionError | Exception failure) {
       failure.addSuppressed(
-          new AssertionError("%s. Repeat it with -Dcapi.disasters.list=%d".formatted(disaster, seed)));
+          new AssertionError(
+              "%s. Repeat it with -Dcapi.disasters.list=%d".formatted(disaster, seed)));
       throw failure;
     } finally {
       System.out.printf(

@@ -25,6 +25,10 @@ final class Operator {
   private static final Pattern UNJOINED =
       Pattern.compile("cannot adopt instance (\\S+) .*(no Node has its providerID|no voting etcd)");
 
+  private static final Pattern MAY_JOIN =
+      Pattern.compile(
+          "cannot adopt .*(join|Apply|does not respond|cannot reach the API server: (?!TLS))");
+
   private final Stack plane;
   private final Repository repository;
   private String output = "";
@@ -45,7 +49,7 @@ final class Operator {
     int code = run(command);
     assertThat(code).as(output).isIn(0, HELD);
     repository.sync(plane);
-    for (int tries = 1; code == HELD && hasUnknownInstances() && tries < TRIES; tries++) {
+    for (int tries = 1; code == HELD && MAY_JOIN.matcher(output).find() && tries < TRIES; tries++) {
       LockSupport.parkNanos(TIME_TO_JOIN.toNanos());
       code = run(command);
       assertThat(code).as(output).isIn(0, HELD);
@@ -59,6 +63,12 @@ final class Operator {
     }
     repository.confirmRotation(plane);
     return "";
+  }
+
+  boolean findsHold() throws IOException, InterruptedException {
+    int code = run("restore --status");
+    assertThat(code).as(output).isIn(0, HELD);
+    return code == HELD;
   }
 
   private void removeUnjoined(Stack clouds, Witness witness)

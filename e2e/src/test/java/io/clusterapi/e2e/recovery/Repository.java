@@ -10,11 +10,11 @@ import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.local.cluster.Recipe;
+import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.ManifestObject;
 import io.clusterapi.model.manifest.Manifests;
 import io.clusterapi.model.order.Orders;
-import io.clusterapi.model.conditions.Conditions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -69,6 +69,28 @@ final class Repository {
     }
   }
 
+  /** Creates a cluster without Machines, so that a restore knows the region to search. */
+  static void createNeighbor(Stack plane) throws InterruptedException {
+    String metadata = "metadata: {namespace: %s, name: other}".formatted(NAMESPACE);
+    ObjectNode infrastructure =
+        yaml(
+            "{apiVersion: %s, kind: AWSCluster, %s, spec: {region: eu-central-1}}"
+                .formatted(TestCluster.AWS, metadata));
+    useOneZone(infrastructure.withObject("/spec"));
+    plane.api().apply(infrastructure);
+    plane
+        .api()
+        .apply(
+            yaml(
+                ("{apiVersion: %s, kind: Cluster, %s, spec: {infrastructureRef:"
+                        + " {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSCluster, name: other}}}")
+                    .formatted(CORE, metadata)));
+    TestCluster other = new TestCluster(plane, NAMESPACE, "other");
+    other.await(
+        "its network",
+        () -> other.cluster().filter(one -> is(one, "InfrastructureReady")).isPresent());
+  }
+
   /** Lets a rotation run that a restore holds. */
   void confirmRotation(Stack plane) {
     if (findRotation(plane).filter(Orders::isHeld).isPresent()) {
@@ -117,6 +139,10 @@ final class Repository {
     return Conditions.isTrue(Conditions.read(object), condition);
   }
 
+  private static void useOneZone(ObjectNode spec) {
+    spec.withObject("/network/vpc").put("availabilityZoneUsageLimit", 1);
+  }
+
   private ObjectNode edit(ObjectNode object) {
     object.withObject("/metadata").put("namespace", NAMESPACE);
     // RSA keys would take most of a seed's time.
@@ -124,6 +150,8 @@ final class Repository {
         .map(spec -> spec.withObjectProperty("clusterConfiguration"))
         .forEach(configuration -> configuration.put("encryptionAlgorithm", "ECDSA-P256"));
     switch (object.path("kind").asText()) {
+      case "AWSCluster" -> useOneZone(object.withObject("/spec"));
+      case "AWSClusterTemplate" -> useOneZone(object.withObject("/spec/template/spec"));
       case "KubeadmControlPlane" ->
           object.withObject("/spec").put("version", version).put("replicas", controlPlane);
       case "MachineDeployment" ->

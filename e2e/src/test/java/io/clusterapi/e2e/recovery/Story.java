@@ -1,7 +1,5 @@
 package io.clusterapi.e2e.recovery;
 
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.Semaphore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.clusterctl.OperationObjects;
@@ -12,21 +10,26 @@ import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.local.Component;
 import io.clusterapi.simulation.Simulation;
+import io.clusterapi.simulation.postgres.Database;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** One activity on one cluster, the disaster that interrupts it, and the recovery. */
 final class Story {
   private static final Duration LOOK = Duration.ofSeconds(1);
-  private static final Duration ENDS_WITHIN = Duration.ofMinutes(4);
+  private static final Duration ENDS_WITHIN = Duration.ofMinutes(3);
 
   /** Beyond the first minutes, in which a process that cannot read a cluster's marker waits. */
-  private static final Duration OLD_PLANE_RUNS = Duration.ofMinutes(6);
+  private static final Duration OLD_PLANE_RUNS = Duration.ofMinutes(3);
+
+  private static final Duration DETECTED_WITHIN = Duration.ofSeconds(15);
 
   private final Disaster disaster;
   private final Stack first;
@@ -34,6 +37,7 @@ final class Story {
   private final Repository repository;
   private final Witness witness;
   private final Semaphore records = new Semaphore(0);
+  private Database.Copy replica;
 
   Story(Disaster disaster, Stack first, Path folder) throws IOException {
     this.disaster = disaster;
@@ -54,27 +58,57 @@ final class Story {
     if (disaster.saved() >= 0) {
       awaitRecords(disaster.saved());
       save();
+      records.drainPermits();
     }
-    awaitRecords(disaster.struck() - Math.max(0, disaster.saved()));
-    witness.noteOutdated(Repository.cluster(first).machines());
-    String stage = repository.isReached(first) ? "after the end" : "in the middle";
+    boolean busy = awaitRecords(disaster.struck() - Math.max(0, disaster.saved()));
+    String stage = busy ? "in the middle" : "after the end";
     System.out.printf("%s The fault strikes %s%n", now(), stage);
+    if (disaster.fault() == Fault.WENT_BACK) {
+      return stage + ", " + takeDatabaseBack();
+    }
     listComponents().forEach(first.local()::kill);
     witness.noteFault();
     Stack plane = first.secondPlane();
     String report = new Operator(plane, repository).recover("restore " + backup, first, witness);
+    String outcome = judge(plane, report);
+    // A successor that holds a cluster may lack its keys, and then cannot claim it.
+    if (disaster.fault() == Fault.RETURNS && report.isEmpty()) {
+      bringBack();
+    }
+    return stage + ", " + outcome;
+  }
+
+  /** A failover under running services, or a point-in-time recovery while they are stopped. */
+  private String takeDatabaseBack() throws Exception {
+    if (disaster.variant() == 2) {
+      Supervisor.services(first.local()).forEach(first.local()::kill);
+    }
+    first.plane().replaceDatabase(replica);
+    witness.noteFault();
+    first.local().startService(Component.POSTGRES);
+    Supervisor supervisor = Supervisor.of(first.local());
+    try (supervisor) {
+      LockSupport.parkNanos(DETECTED_WITHIN.toNanos());
+      Operator operator = new Operator(first, repository);
+      if (operator.findsHold()) {
+        return judge(first, operator.recover("restore --in-place", first, witness));
+      }
+      repository.sync(first);
+      return "no loss found, " + judge(first, "");
+    }
+  }
+
+  private String judge(Stack plane, String report) throws IOException {
     if (report.isEmpty()) {
       awaitDeclared(plane);
     }
     witness.judge(Repository.cluster(plane).machines(), report);
-    if (disaster.fault() == Fault.RETURNS) {
-      bringBack(plane);
-    }
-    return stage + ", " + (report.isEmpty() ? "recovered" : "held and reported");
+    return report.isEmpty() ? "recovered" : "held and reported";
   }
 
-  private void prepare() {
+  private void prepare() throws InterruptedException {
     if (disaster.activity() == Activity.CREATION) {
+      Repository.createNeighbor(first);
       return;
     }
     if (disaster.activity() == Activity.SCALING && disaster.variant() == 0) {
@@ -102,12 +136,17 @@ final class Story {
   }
 
   private void save() {
+    if (disaster.fault() == Fault.WENT_BACK) {
+      System.out.println(now() + " The replica stops");
+      replica = first.plane().copyDatabase();
+      return;
+    }
     System.out.print(now() + " ");
     Commands.clusterctl(first.local().kubeconfig(), 0, "backup " + backup);
   }
 
   /** The old management plane starts with its data, and must leave the cloud and etcd alone. */
-  private void bringBack(Stack successor) {
+  private void bringBack() {
     List<Entry> before = awaitQuiet();
     List<Component> components = listComponents();
     for (int i = components.size() - 1; i >= 0; i--) {
@@ -156,19 +195,24 @@ final class Story {
     System.out.println(now() + " The cluster is as declared");
   }
 
-  /** Returns earlier if the activity has ended. */
-  private void awaitRecords(int count) throws InterruptedException {
+  /** Returns false if the activity has ended earlier. */
+  private boolean awaitRecords(int count) throws InterruptedException {
     while (!records.tryAcquire(count, LOOK.toMillis(), TimeUnit.MILLISECONDS)) {
       if (repository.isReached(first)) {
-        System.out.printf("The activity has ended %d records early%n", count - records.availablePermits());
-        return;
+        System.out.printf(
+            "The activity has ended %d records early%n", count - records.availablePermits());
+        return false;
       }
-      assertThat(Instant.now()).as("the end of the activity").isBefore(Simulation.BEGINNING.plus(ENDS_WITHIN));
+      assertThat(Instant.now())
+          .as("the end of the activity")
+          .isBefore(Simulation.BEGINNING.plus(ENDS_WITHIN));
     }
+    return true;
   }
 
   /** The virtual time, as the trace of the last steps shows it. */
   static String now() {
-    return "%.3f s".formatted(Duration.between(Simulation.BEGINNING, Instant.now()).toMillis() / 1e3);
+    return "%.3f s"
+        .formatted(Duration.between(Simulation.BEGINNING, Instant.now()).toMillis() / 1e3);
   }
 }

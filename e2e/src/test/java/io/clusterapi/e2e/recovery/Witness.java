@@ -8,6 +8,8 @@ import io.clusterapi.e2e.stack.CloudLedger.Entry;
 import io.clusterapi.e2e.stack.Invariants;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.local.Component;
+import io.clusterapi.loop.persistence.Commits;
+import io.clusterapi.loop.persistence.JournalEntry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.HashMap;
@@ -15,7 +17,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Judges a recovery by the simulator's ledger, which no disaster touches. */
 final class Witness {
@@ -24,21 +25,24 @@ final class Witness {
 
   private final Stack clouds;
   private final Repository repository;
-  private Set<String> outdated = Set.of();
-  private long struckAt;
+  private final Set<String> ofOldVersion = new HashSet<>();
+  private long struckAt = -1;
 
   Witness(Stack clouds, Repository repository) {
     this.clouds = clouds;
     this.repository = repository;
+    clouds
+        .plane()
+        .bean(Component.MACHINE, Commits.class)
+        .onCommit((entries, origin) -> entries.forEach(this::follow));
   }
 
-  /** Notes the Machines that the manifests no longer want, just before the fault. */
-  void noteOutdated(List<ObjectNode> machines) {
-    outdated =
-        machines.stream()
-            .filter(one -> !one.at("/spec/version").asText().equals(repository.version))
-            .map(one -> one.at("/metadata/name").asText())
-            .collect(Collectors.toSet());
+  private void follow(JournalEntry entry) {
+    if (struckAt < 0
+        && entry.isResource()
+        && entry.resource().object().at("/spec/version").asText().equals(Repository.OLD)) {
+      ofOldVersion.add(entry.resource().name());
+    }
   }
 
   void noteFault() {
@@ -106,9 +110,9 @@ final class Witness {
       } else if (entry.isDelete()) {
         boolean unwanted =
             repository.rotates
-                || outdated.contains(entry.name())
                 || (repository.version.equals(Repository.OLD)
-                    && surplus.merge(entry.role(), -1, Integer::sum) >= 0);
+                    ? surplus.merge(entry.role(), -1, Integer::sum) >= 0
+                    : ofOldVersion.contains(entry.name()));
         assertThat(unwanted && left >= wanted)
             .as(
                 "the wanted Machine %s was deleted at %s, which left %d of %d",

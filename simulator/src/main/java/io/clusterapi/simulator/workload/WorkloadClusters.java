@@ -239,6 +239,7 @@ public final class WorkloadClusters implements Kubeadm, AutoCloseable {
   }
 
   private CompletionStage<CommandResult> init(Machine machine, String config) {
+    LOG.log(Level.INFO, "kubeadm init runs on {0}", machine.id());
     return blocking(() -> begin(machine, config))
         .thenCompose(
             begun ->
