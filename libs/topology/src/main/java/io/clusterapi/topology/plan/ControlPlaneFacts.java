@@ -52,7 +52,10 @@ public record ControlPlaneFacts(
    */
   ControlPlaneFacts inTermsOf(String target, List<String> listed) {
     if (machineTemplate.isPresent()) {
-      return this;
+      // Machines that a restore has adopted may be ahead. No upgrade brings them to this version.
+      return UpgradeVersions.isOnTheWay(oldestVersion, version, target)
+          ? new ControlPlaneFacts(kind, version, version, initialized, machineTemplate)
+          : this;
     }
     if (ManagedService.runsDeclaredPatch(kind) && !version.isEmpty()) {
       String exact = "v" + UpgradeVersions.coerce(version);

@@ -98,6 +98,16 @@ final class UpgradeVersions {
     return plan;
   }
 
+  /** Whether a version is newer than the declared one, and not newer than the target. */
+  static boolean isOnTheWay(String running, String declared, String target) {
+    return running != null
+        && !running.isEmpty()
+        && !declared.isEmpty()
+        && !running.equals(declared)
+        && coerce(declared).isLowerThan(coerce(running))
+        && !coerce(target).isLowerThan(coerce(running));
+  }
+
   static int minor(String version) {
     return coerce(version).getMinor();
   }

@@ -40,7 +40,10 @@ record WorkersFacts(
               entry.name,
               existing.map(deployment -> deployment.getMetadata().getName()).orElse(""),
               existing.map(deployment -> deployment.getSpec().template.spec.version).orElse(""),
-              existing.map(current::isUpgrading).orElse(false),
+              existing
+                  .filter(current::isUpgrading)
+                  .filter(one -> !isAhead(one, cluster, current))
+                  .isPresent(),
               held || isDeferred(entry.metadata)));
     }
     held = false;
@@ -57,6 +60,21 @@ record WorkersFacts(
               held || isDeferred(entry.metadata)));
     }
     return facts;
+  }
+
+  /** Whether a restore has adopted Machines of a version that the deployment has yet to get. */
+  private static boolean isAhead(
+      MachineDeployment deployment, Cluster cluster, CurrentTopology current) {
+    String declared = deployment.getSpec().template.spec.version;
+    return current.sets().stream()
+        .filter(set -> set.hasOwnerReferenceFor(deployment.getMetadata().getUid()))
+        .filter(set -> set.getSpec().replicas != null && set.getSpec().replicas > 0)
+        .anyMatch(
+            set ->
+                UpgradeVersions.isOnTheWay(
+                    set.getSpec().template.spec.version,
+                    declared,
+                    cluster.getSpec().topology.version));
   }
 
   private static boolean isDeferred(TemplateMetadata metadata) {

@@ -74,6 +74,24 @@ class TopologyCatchUpTest {
         .matches(loss -> !loss.replaced() && loss.machine().equals("worker-" + OLD));
   }
 
+  @Test
+  void aClusterThatWasReleasedWithItsOldVersionTakesTheOneThatItRuns() {
+    world.run();
+    world
+        .stored(
+            "KubeadmControlPlane",
+            world.all(KubeadmControlPlane.class).get(0).getMetadata().getName())
+        .withObject("/status")
+        .put("version", NEW);
+    world.machineSet(world.all(MachineDeployment.class).get(0), NEW);
+    world.cluster.getSpec().topology.version = NEW;
+
+    world.apply();
+    world.apply();
+
+    assertThat(describeGroups()).containsExactly("1 of " + NEW, "1 of " + NEW);
+  }
+
   private List<String> describeGroups() {
     var controlPlane = world.all(KubeadmControlPlane.class).get(0).getSpec();
     var workers = world.all(MachineDeployment.class).get(0).getSpec();
