@@ -2,6 +2,12 @@ package io.clusterapi.e2e.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.e2e.fault.StoreInvariant;
@@ -28,14 +34,24 @@ import org.junit.jupiter.api.TestMethodOrder;
 class DatabaseLossTest {
   private static final String RECOVER = "restore --in-place";
 
-  private final Stack stack;
-  private final LocalStack local;
-  private final TestCluster shop;
+  private static Stack stack;
+  private static LocalStack local;
+  private static TestCluster shop;
 
-  DatabaseLossTest(Stack stack) {
-    this.stack = stack;
-    this.local = stack.local();
-    this.shop = new TestCluster(stack, "default", "shop");
+  /** Each hold restarts every service, so there is one provider. */
+  @BeforeAll
+  static void start() throws IOException {
+    Path state = Files.createTempDirectory(Path.of("target"), "database-loss-");
+    stack = Stack.start(state, List.of("aws"), Map.of());
+    local = stack.local();
+    shop = new TestCluster(stack, "default", "shop");
+  }
+
+  @AfterAll
+  static void stop() {
+    if (stack != null) {
+      stack.close();
+    }
   }
 
   @Test
@@ -208,13 +224,11 @@ class DatabaseLossTest {
   }
 
   private void awaitHold() throws InterruptedException {
-    shop.await(
-        "every service's health to report the loss",
-        () ->
-            Supervisor.services(local).stream()
-                .filter(service -> service != Component.GATEWAY)
-                .allMatch(one -> ServicePages.health(stack, one).contains("database went back")));
-    Thread.sleep(10_000);
+    Thread.sleep(20_000);
+    assertThat(Supervisor.services(local))
+        .filteredOn(service -> service != Component.GATEWAY)
+        .allSatisfy(
+            one -> assertThat(ServicePages.health(stack, one)).contains("database went back"));
   }
 
   private void awaitConsistent(int workers) throws Exception {
