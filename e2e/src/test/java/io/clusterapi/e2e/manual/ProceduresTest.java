@@ -160,10 +160,10 @@ class ProceduresTest {
     try (Stack fresh = stack.secondPlane()) {
       reader.type("export KUBECONFIG=" + fresh.local().kubeconfig());
       reader.follow(
-          Page.read("backup.md").steps("Restore the management plane").stream()
+          Page.read("disaster-recovery.md").steps("Restore the management plane").stream()
               .map(step -> step.endingWith(3))
               .toList());
-      assertThat(reader.follow("backup.md", "Held clusters")).contains("would create");
+      assertThat(reader.follow("disaster-recovery.md", "Held clusters")).contains("would create");
 
       TestCluster restored = new TestCluster(fresh, NAMESPACE, "demo");
       restored.scaleWorkers(0);
