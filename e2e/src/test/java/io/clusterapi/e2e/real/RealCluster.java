@@ -141,6 +141,24 @@ final class RealCluster implements DrillSite, AutoCloseable {
     api = ApiClient.of(state.adminKubeconfig());
   }
 
+  /** Restores a backup of this plane onto a second one, which gets the snapshots' folder too. */
+  RealCluster restoreElsewhere(Path snapshots) {
+    try {
+      RealCluster next = new RealCluster("real-successor-");
+      next.settings.putAll(settings);
+      next.setVariable("CAPI_LOCAL_PORT_OFFSET", Integer.toString(Settings.freePortOffset()));
+      next.settings.putAll(folderSettings(snapshots));
+      next.workload = workload;
+      Path backup = state.root().resolve("plane.capi");
+      clusterctl(0, "backup " + backup);
+      next.startPlane();
+      next.clusterctl(0, "restore " + backup);
+      return next;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   /** Kills controlplane-svc, and starts it again with these further environment variables. */
   void restartControlPlaneService(Map<String, String> more) {
     StackRecords records = new StackRecords(state);
@@ -222,18 +240,21 @@ final class RealCluster implements DrillSite, AutoCloseable {
 
   /** Gives controlplane-svc a folder for snapshots, and makes the store {@link #STORE} in it. */
   void addFolderStore(Path folder) throws IOException {
+    restartControlPlaneService(folderSettings(folder));
+    apply(api, RestoreDrill.FOLDER_STORE);
+  }
+
+  private Map<String, String> folderSettings(Path folder) throws IOException {
     String host = findHostAddress();
     int port;
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getByName(host))) {
       port = free.getLocalPort();
     }
-    restartControlPlaneService(
-        Map.of(
-            "CAPI_SNAPSHOTS_FOLDER",
-            folder.toString(),
-            "CAPI_RESTORE_URL",
-            "http://" + host + ":" + port));
-    apply(api, RestoreDrill.FOLDER_STORE);
+    return Map.of(
+        "CAPI_SNAPSHOTS_FOLDER",
+        folder.toString(),
+        "CAPI_RESTORE_URL",
+        "http://" + host + ":" + port);
   }
 
   StateFolder state() {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * One cluster of real nodes loses its control plane in two ways, is recovered after its deletion,
+ * One cluster of real nodes loses its control plane in three ways, is recovered after its deletion,
  * and takes a large snapshot. Each step starts where the one before has ended.
  */
 @Tag("long")
@@ -39,6 +39,24 @@ class RealRestoreTest {
     if (cluster != null) {
       cluster.close();
       cluster.removeContainers();
+    }
+  }
+
+  /** The later steps continue on the successor. */
+  @Test
+  @Order(0)
+  void theFenceOfASuccessorSurvivesAnEtcdRestore() {
+    RealCluster old = cluster;
+    try {
+      drill.loseTheOnlyMachineUnderASuccessor(
+          () -> {
+            cluster = old.restoreElsewhere(folder);
+            return cluster;
+          });
+    } finally {
+      if (cluster != old) {
+        old.close();
+      }
     }
   }
 

@@ -18,8 +18,10 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -50,7 +52,7 @@ public final class RestoreDrill {
   private static final int CONFIG_MAPS = 1000;
   private static final int WHOLE_LOG = 100_000;
 
-  private final DrillSite cluster;
+  private DrillSite cluster;
   private final List<String> workers;
   private final String pod;
   private final long podStart;
@@ -96,6 +98,42 @@ public final class RestoreDrill {
 
     checkNothingIsLost();
     cluster.awaitReady(1, 1);
+  }
+
+  /**
+   * Another management plane takes over after the snapshot, and restores it. The snapshot has no
+   * marker, so the successor must write it again. The old management plane runs all the time.
+   *
+   * @param succession restores the management plane, and returns the cluster as the new one has it
+   */
+  public void loseTheOnlyMachineUnderASuccessor(Supplier<DrillSite> succession) {
+    DrillSite old = cluster;
+    takeSnapshot("unmarked");
+    cluster = succession.get();
+    cluster.until("the successor has written its marker", () -> findMarker().isPresent());
+    ObjectNode written = findMarker().orElseThrow();
+    cluster.until("the old management plane is fenced", () -> isFenced(old));
+
+    cluster.controlPlane().forEach(cluster::destroy);
+    createRestore("fenced");
+    awaitReason(RESTORE, "fenced", "Restored");
+    checkNothingIsLost();
+    cluster.awaitReady(1, 1);
+    cluster.until("the marker is back", () -> findMarker().isPresent());
+    ObjectNode rewritten = findMarker().orElseThrow();
+    assertThat(rewritten.get("data")).isEqualTo(written.get("data"));
+    assertThat(rewritten.at("/metadata/uid")).isNotEqualTo(written.at("/metadata/uid"));
+    assertThat(isFenced(old)).isTrue();
+    assertThat(isFenced(cluster)).isFalse();
+  }
+
+  private Optional<ObjectNode> findMarker() {
+    return cluster.workload().get("v1", "ConfigMap", "kube-system", "capi-manager");
+  }
+
+  private static boolean isFenced(DrillSite site) {
+    JsonNode object = site.api().get(CORE, "Cluster", NAMESPACE, site.clusterName()).orElseThrow();
+    return condition(object, "Paused").path("reason").asText().equals("ManagedElsewhere");
   }
 
   /** The only control-plane Machine is deleted. Its successor takes over the data. */
