@@ -6,6 +6,7 @@ import io.clusterapi.model.move.ClusterName;
 import io.clusterapi.model.move.HeldCluster;
 import io.clusterapi.model.move.Move;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 
@@ -22,6 +23,17 @@ public final class TakeBack {
   public TakeBack(Plane plane, Consumer<String> out) {
     this.plane = plane;
     this.out = out;
+  }
+
+  /** cluster-svc rejects such a release too, but only after the other services have resumed. */
+  public static void refuseRelease(Plane plane, Set<ClusterName> clusters) {
+    for (HeldCluster one : plane.backups(Owner.CLUSTER).held()) {
+      if (one.managedElsewhere() && clusters.contains(one.cluster())) {
+        throw new Failure(
+            "Another management plane manages %s. Nothing was released.".formatted(one.cluster()),
+            "To manage it here again, run clusterctl restore --take-back " + one.cluster());
+      }
+    }
   }
 
   public void run(List<ClusterName> clusters) {

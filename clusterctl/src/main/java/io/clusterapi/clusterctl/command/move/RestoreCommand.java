@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -122,7 +123,9 @@ public final class RestoreCommand implements Callable<Integer> {
     Plane plane = Plane.at(api, archive.stepTimeout());
     HeldClusters held = new HeldClusters(plane, terminal.out()::println);
     if (!released.isEmpty()) {
-      held.release(released.stream().map(ClusterName::parse).toList(), force);
+      List<ClusterName> clusters = released.stream().map(ClusterName::parse).toList();
+      TakeBack.refuseRelease(plane, Set.copyOf(clusters));
+      held.release(clusters, force);
       return 0;
     }
     if (drill) {

@@ -3,6 +3,7 @@ package io.clusterapi.loop.move;
 import io.clusterapi.model.move.ClusterName;
 import io.clusterapi.model.move.Move;
 import java.util.Optional;
+import java.util.Set;
 
 /** Follows how clusters come to be managed here. Its methods may block, and may be repeated. */
 public interface ArrivalListener {
@@ -11,6 +12,9 @@ public interface ArrivalListener {
 
   /** A move has ended, which may have rewritten the holds. */
   void afterEnd();
+
+  /** The clusters that another management plane has taken over. */
+  Set<ClusterName> findSuperseded();
 
   /** Why a release must not end the hold of this cluster. */
   Optional<String> findObjection(ClusterName cluster);

@@ -36,6 +36,7 @@ import io.smallrye.mutiny.infrastructure.Infrastructure;
 import io.vertx.pgclient.PgException;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -238,7 +239,11 @@ class ServiceBackups implements BackupParticipant {
 
   @Override
   public List<HeldCluster> held() {
-    return get(moves.held());
+    Set<ClusterName> superseded = new HashSet<>();
+    listeners.forEach(listener -> superseded.addAll(listener.findSuperseded()));
+    return get(moves.held()).stream()
+        .map(one -> new HeldCluster(one.cluster(), one.reasons(), superseded.contains(one.cluster())))
+        .toList();
   }
 
   @Override

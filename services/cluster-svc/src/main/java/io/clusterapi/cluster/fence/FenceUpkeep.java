@@ -33,7 +33,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
 /**
@@ -110,10 +112,18 @@ class FenceUpkeep implements ArrivalListener {
   }
 
   @Override
+  public Set<ClusterName> findSuperseded() {
+    return rows.readUnsettled().await().atMost(DATABASE).stream()
+        .filter(one -> one.claim().successor() != null)
+        .map(one -> toHeld(one).cluster())
+        .collect(Collectors.toSet());
+  }
+
+  @Override
   public Optional<String> findObjection(ClusterName cluster) {
     Optional<Marker> successor = rows.findSuccessor(cluster).await().atMost(DATABASE);
     if (successor.isPresent()) {
-      // A release reaches the other services first.
+      // The clusterctl of release 0.7 releases the other services first.
       holding.request();
     }
     return successor.map(
