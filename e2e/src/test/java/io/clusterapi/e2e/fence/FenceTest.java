@@ -244,7 +244,9 @@ class FenceTest {
     }
   }
 
-  /** Scheduled snapshots write all the time, so they need the check. Release 0.7 gets 40 probes too. */
+  /**
+   * Scheduled snapshots write all the time, so they need the check. Release 0.7 gets 40 probes too.
+   */
   @Test
   void anIdleClusterGetsOneProbeInThirtySecondsWithOrWithoutAMarker() throws Exception {
     try (TwoPlanes planes = new TwoPlanes(folder, "aws")) {
@@ -276,7 +278,11 @@ class FenceTest {
   private static void assertNoAdviceToRestore(Stack plane, Duration time) throws Exception {
     for (int second = 0; second < time.toSeconds(); second += 3) {
       JsonNode controlPlane =
-          plane.api().list(TestCluster.CONTROL_PLANE, "KubeadmControlPlane", NAMESPACE).items().get(0);
+          plane
+              .api()
+              .list(TestCluster.CONTROL_PLANE, "KubeadmControlPlane", NAMESPACE)
+              .items()
+              .get(0);
       assertThat(describe(plane, "plain") + controlPlane.path("status"))
           .doesNotContain("snapshot restore");
       pass(Duration.ofSeconds(3));

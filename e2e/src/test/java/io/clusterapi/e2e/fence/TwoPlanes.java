@@ -52,7 +52,11 @@ final class TwoPlanes implements AutoCloseable {
     // Without the second setting, nodes would download snapshots from the first.
     this.successor =
         old.secondPlane(
-            Map.of("capi.external-url", NEW_URL, "capi.restore.url", "http://127.0.0.1:" + Ports.free()));
+            Map.of(
+                "capi.external-url",
+                NEW_URL,
+                "capi.restore.url",
+                "http://127.0.0.1:" + Ports.free()));
     this.clouds = new SimulatedClouds(old);
   }
 
@@ -78,7 +82,9 @@ final class TwoPlanes implements AutoCloseable {
 
   /** The clouds keep running. */
   static void powerOff(Stack plane) {
-    components(plane).sorted(Comparator.comparing(TwoPlanes::isServer)).forEach(plane.local()::kill);
+    components(plane)
+        .sorted(Comparator.comparing(TwoPlanes::isServer))
+        .forEach(plane.local()::kill);
   }
 
   /** cluster-svc starts last, so the other services first have nobody to ask. */
@@ -126,7 +132,9 @@ final class TwoPlanes implements AutoCloseable {
   }
 
   static Optional<JsonNode> findMarker(ApiClient workload) {
-    return workload.get("v1", "ConfigMap", "kube-system", "capi-manager").map(map -> map.get("data"));
+    return workload
+        .get("v1", "ConfigMap", "kube-system", "capi-manager")
+        .map(map -> map.get("data"));
   }
 
   /** Replaces the only control-plane Machine, whose instance the old plane then finds gone. */

@@ -242,7 +242,9 @@ class ServiceBackups implements BackupParticipant {
     Set<ClusterName> superseded = new HashSet<>();
     listeners.forEach(listener -> superseded.addAll(listener.findSuperseded()));
     return get(moves.held()).stream()
-        .map(one -> new HeldCluster(one.cluster(), one.reasons(), superseded.contains(one.cluster())))
+        .map(
+            one ->
+                new HeldCluster(one.cluster(), one.reasons(), superseded.contains(one.cluster())))
         .toList();
   }
 

@@ -239,7 +239,9 @@ class OperationRunner {
 
   private void attempt(Tried tried) {
     boolean writes =
-        find(tried.intent.type()).filter(handler -> handler.writesOutside(tried.intent)).isPresent();
+        find(tried.intent.type())
+            .filter(handler -> handler.writesOutside(tried.intent))
+            .isPresent();
     if (gates.isEmpty() || !writes) {
       attempt(tried, Verdict.PERMITTED);
       return;
@@ -299,16 +301,13 @@ class OperationRunner {
             tried.clusterKey,
             tried.intent,
             tried.attempt,
-            verdict == Verdict.UNVERIFIED ? Optional.of(recheck(tried.clusterKey)) : Optional.empty());
+            verdict == Verdict.UNVERIFIED
+                ? Optional.of(recheck(tried.clusterKey))
+                : Optional.empty());
     Uni<OperationResult> run;
     try {
       OperationHandler handler = handler(tried.intent.type());
-      run =
-          ownership
-              .held()
-              .chain(
-                  () ->
-                      handler.run(attempt));
+      run = ownership.held().chain(() -> handler.run(attempt));
     } catch (RuntimeException e) {
       run = Uni.createFrom().failure(e);
     }

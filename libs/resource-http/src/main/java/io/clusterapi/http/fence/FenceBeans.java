@@ -52,7 +52,8 @@ class FenceBeans {
         return Uni.createFrom()
             .item(Mapper.json().createObjectNode())
             .emitOn(Infrastructure.getDefaultWorkerPool())
-            .invoke(() -> holds.hold(List.of(Mapper.value(request.get("held"), HeldCluster[].class))));
+            .invoke(
+                () -> holds.hold(List.of(Mapper.value(request.get("held"), HeldCluster[].class))));
       }
     };
   }

@@ -67,7 +67,9 @@ public final class FenceGate implements OperationGate {
               if (!reply.ok() && reply.code() != 404) {
                 throw new IllegalStateException("cluster-svc answered " + reply.code());
               }
-              return reply.ok() ? Mapper.value(reply.body(), Answer.class) : Answer.permit(ASK_AGAIN);
+              return reply.ok()
+                  ? Mapper.value(reply.body(), Answer.class)
+                  : Answer.permit(ASK_AGAIN);
             })
         .onFailure(
             failure ->

@@ -14,7 +14,9 @@ record LastResorts(Facts facts) {
   /** Longer than a connection needs to come back after a partition. */
   private static final Duration RECONNECTION = Duration.ofMinutes(1);
 
-  /** After the loss of instances, the cloud shows it within this time of the API server's silence. */
+  /**
+   * After the loss of instances, the cloud shows it within this time of the API server's silence.
+   */
   private static final Duration SAME_EVENT = Duration.ofMinutes(3);
 
   /** An unknown connection is no evidence. */
@@ -37,7 +39,8 @@ record LastResorts(Facts facts) {
         .flatMap(loss -> LatestProgress.parse(loss.since()).stream())
         .anyMatch(
             seen ->
-                seen.plus(RECONNECTION).isAfter(facts.now()) && probe.beganBefore(seen.minus(SAME_EVENT)));
+                seen.plus(RECONNECTION).isAfter(facts.now())
+                    && probe.beganBefore(seen.minus(SAME_EVENT)));
   }
 
   /** Offers a command that replaces the data in etcd, but never while the API server may answer. */

@@ -106,7 +106,8 @@ public final class Waits {
 
   /** A pause lets certificates expire, and resuming alone would not bring that cluster back. */
   private Optional<Wait> findPause() {
-    return Pauses.ofCluster(cluster).map(pause -> pause.cause() == Cause.ManagedElsewhere ? pause : findExpiry().orElse(pause));
+    return Pauses.ofCluster(cluster)
+        .map(pause -> pause.cause() == Cause.ManagedElsewhere ? pause : findExpiry().orElse(pause));
   }
 
   /** By the dates that the control plane has read, or else by the failed TLS handshake. */

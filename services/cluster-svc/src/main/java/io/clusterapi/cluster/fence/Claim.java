@@ -50,7 +50,8 @@ record Claim(long generation, String origin, Instant pendingSince, Marker succes
       return new Decision(Step.NOTHING, written());
     }
     if (pendingSince != null && now.isBefore(pendingSince.plus(OVERRIDE))) {
-      return new Decision(Step.WRITE, new Claim(marker.nextGeneration(), origin, pendingSince, null));
+      return new Decision(
+          Step.WRITE, new Claim(marker.nextGeneration(), origin, pendingSince, null));
     }
     return new Decision(Step.YIELD, new Claim(generation, origin, null, marker));
   }

@@ -22,7 +22,8 @@ import java.util.stream.StreamSupport;
 @ApplicationScoped
 class ClaimRows {
   private static final String CLUSTER = Kinds.of(Cluster.class).toString();
-  private static final String CLAIM = "generation, origin, pending_since, successor::text as successor";
+  private static final String CLAIM =
+      "generation, origin, pending_since, successor::text as successor";
 
   record Stored(ClusterKey cluster, String uid, Claim claim) {}
 
@@ -62,7 +63,9 @@ class ClaimRows {
                 .addLong(next.generation())
                 .addString(next.origin())
                 .addOffsetDateTime(
-                    next.pendingSince() == null ? null : next.pendingSince().atOffset(ZoneOffset.UTC))
+                    next.pendingSince() == null
+                        ? null
+                        : next.pendingSince().atOffset(ZoneOffset.UTC))
                 .addString(next.successor() == null ? null : StoredJson.text(next.successor()))
                 .addLong(expected.generation()))
         .map(rows -> !rows.isEmpty());

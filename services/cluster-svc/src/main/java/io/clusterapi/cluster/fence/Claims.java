@@ -101,7 +101,8 @@ class Claims {
                 access.write(
                     cluster,
                     uid,
-                    new Marker(id, claim.generation(), url.orElseGet(Claims::hostName), claim.origin()),
+                    new Marker(
+                        id, claim.generation(), url.orElseGet(Claims::hostName), claim.origin()),
                     found -> {
                       Decision decision = claim.decide(found, id, clock.instant());
                       return decision.step() != Step.YIELD

@@ -182,7 +182,8 @@ public class ClusterFence implements FenceCheck, InternalCall {
         .subscribe()
         .with(
             answer -> {},
-            failure -> LOG.debugf("the marker of %s is unchecked: %s", cluster, failure.getMessage()));
+            failure ->
+                LOG.debugf("the marker of %s is unchecked: %s", cluster, failure.getMessage()));
   }
 
   private Uni<Answer> judge(ClusterKey cluster, String uid, Optional<Marker> marker) {

@@ -43,7 +43,8 @@ record Marker(String id, long generation, String name, String origin) {
       return Optional.empty();
     }
     return Optional.of(
-        new Marker(data.get("id"), Long.parseLong(generation), data.get("name"), data.get("origin")));
+        new Marker(
+            data.get("id"), Long.parseLong(generation), data.get("name"), data.get("origin")));
   }
 
   private static boolean isWord(String text) {

@@ -97,7 +97,8 @@ class MarkerAccess {
     return replaced[0];
   }
 
-  private <T> Uni<Optional<T>> visit(ClusterKey cluster, Function<WorkloadConnection, Uni<T>> work) {
+  private <T> Uni<Optional<T>> visit(
+      ClusterKey cluster, Function<WorkloadConnection, Uni<T>> work) {
     return secrets
         .secret(cluster.namespace(), cluster.cluster() + "-kubeconfig")
         .emitOn(Infrastructure.getDefaultWorkerPool())

@@ -37,7 +37,12 @@ final class Silences {
    * @param unseen whether it answered before this process began, and not since
    */
   synchronized Answer decide(
-      String uid, Failure failure, boolean initialized, boolean unseen, Instant started, Instant now) {
+      String uid,
+      Failure failure,
+      boolean initialized,
+      boolean unseen,
+      Instant started,
+      Instant now) {
     if (failure == Failure.NO_CREDENTIALS) {
       withoutCredentials.values().removeIf(old -> now.isAfter(old.last().plus(FORGET_AFTER)));
       Period period =

@@ -23,7 +23,8 @@ class ClaimTest {
   @Test
   void aClusterThatWasCreatedHereGetsNoMarkerAndYieldsToAny() {
     assertThat(Claim.NONE.decide(Optional.empty(), "a", NOW).step()).isEqualTo(Step.NOTHING);
-    assertThat(Claim.NONE.decide(Optional.of(OTHER), "a", NOW).claim().successor()).isEqualTo(OTHER);
+    assertThat(Claim.NONE.decide(Optional.of(OTHER), "a", NOW).claim().successor())
+        .isEqualTo(OTHER);
   }
 
   @Test
@@ -40,7 +41,8 @@ class ClaimTest {
     assertThat(taken.step()).isEqualTo(Step.WRITE);
     Marker written = new Marker("a", taken.claim().generation(), "", "");
     assertThat(Marker.parse(written.toData("uid"), "uid")).contains(written);
-    assertThat(new Claim(Marker.HIGHEST, "", null, null).decide(Optional.of(written), "b", NOW).step())
+    assertThat(
+            new Claim(Marker.HIGHEST, "", null, null).decide(Optional.of(written), "b", NOW).step())
         .isEqualTo(Step.YIELD);
   }
 

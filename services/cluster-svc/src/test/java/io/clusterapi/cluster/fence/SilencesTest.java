@@ -29,6 +29,8 @@ class SilencesTest {
   }
 
   private Verdict decide(Silences.Failure failure, boolean unseen, int second) {
-    return silences.decide("uid", failure, true, unseen, START, START.plusSeconds(second)).verdict();
+    return silences
+        .decide("uid", failure, true, unseen, START, START.plusSeconds(second))
+        .verdict();
   }
 }

@@ -49,7 +49,8 @@ final class RequestMetrics {
         });
     calls.forEach(
         (labels, count) ->
-            text.append("apiserver_request_duration_seconds_count{%s} %d\n".formatted(labels, count)));
+            text.append(
+                "apiserver_request_duration_seconds_count{%s} %d\n".formatted(labels, count)));
     return text + "process_start_time_seconds " + startedAt.getEpochSecond() + "\n";
   }
 }
