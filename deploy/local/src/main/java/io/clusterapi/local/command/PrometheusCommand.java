@@ -40,11 +40,11 @@ final class PrometheusCommand {
   scrape_configs:
   - job_name: capi
     scheme: https
-    authorization: {credentials: %2$s}
+    authorization: {type: Bearer, credentials: %2$s}
     tls_config: {%3$s}
     http_sd_configs:
     - url: %1$s/q/targets
-      authorization: {credentials: %2$s}
+      authorization: {type: Bearer, credentials: %2$s}
       tls_config: {%3$s}
   """
                 .formatted(
