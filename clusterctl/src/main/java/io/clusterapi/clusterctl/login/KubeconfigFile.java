@@ -65,7 +65,7 @@ public record KubeconfigFile(Path path) {
    * @param context empty for the current context
    */
   public Optional<String> findManagementContext(Optional<String> context) {
-    ObjectNode config = read();
+    JsonNode config = read();
     return managementOf(find(config, "context", context.orElse(config.path(CURRENT).asText())));
   }
 
@@ -78,15 +78,7 @@ public record KubeconfigFile(Path path) {
 
   /** Fails if somebody else's entries have this name. */
   public void checkReplaceable(String name) {
-    checkRegular();
-    checkReplaceable(read(), name);
-  }
-
-  /** People set KUBECONFIG to /dev/null, which must not be replaced. */
-  private void checkRegular() {
-    if (Files.exists(path) && !Files.isRegularFile(path)) {
-      throw refuseFile();
-    }
+    checkReplaceable(readForChange(), name);
   }
 
   private void checkReplaceable(ObjectNode config, String name) {
@@ -165,13 +157,12 @@ public record KubeconfigFile(Path path) {
 
   /** Takes the lock file that kubectl takes, and replaces the file in one step. */
   private void change(Consumer<ObjectNode> edit) {
-    checkRegular();
     Path lock = path.resolveSibling(path.getFileName() + ".lock");
     try {
       Files.createDirectories(path.getParent());
       Files.createFile(lock);
       try {
-        ObjectNode config = read();
+        ObjectNode config = readForChange();
         edit.accept(config);
         PrivateFiles.write(
             Files.exists(path) ? path.toRealPath() : path, YAML.writeValueAsString(config));
@@ -189,16 +180,22 @@ public record KubeconfigFile(Path path) {
     }
   }
 
-  private ObjectNode read() {
-    JsonNode found;
+  private JsonNode read() {
     try {
-      found =
-          Files.exists(path)
-              ? YAML.readTree(ManifestText.decode(Files.readAllBytes(path)))
-              : MissingNode.getInstance();
+      return Files.exists(path)
+          ? YAML.readTree(ManifestText.decode(Files.readAllBytes(path)))
+          : MissingNode.getInstance();
     } catch (IOException | ManifestInvalid e) {
       throw refuseFile();
     }
+  }
+
+  /** A file that is no kubeconfig is never replaced, and neither is /dev/null. */
+  private ObjectNode readForChange() {
+    if (Files.exists(path) && !Files.isRegularFile(path)) {
+      throw refuseFile();
+    }
+    JsonNode found = read();
     if (found.isMissingNode() || found.isNull()) {
       return YAML.createObjectNode().put("apiVersion", "v1").put("kind", "Config");
     }
