@@ -3,6 +3,7 @@ package io.clusterapi.gateway.http;
 import static io.clusterapi.gateway.http.GatewayClient.ADMIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.embedded.test.Patience;
 import io.clusterapi.gateway.http.GatewayClient.Reply;
 import io.vertx.core.buffer.Buffer;
@@ -238,6 +239,17 @@ class SignInTest extends TwoGateways {
     clock.advance(Duration.ofSeconds(1));
     assertThat(browser.list(first, "default").code()).isEqualTo(401);
     assertThat(log).filteredOn(line -> line.contains("no refresh token")).hasSize(1);
+  }
+
+  @Test
+  void withoutAClientOfItsOwnTheCommandLineUsesTheWebUisAndItsSecret() {
+    JsonNode flow = first.send("POST", "/auth/login/start", null, "{\"port\":8000}").body();
+    String code =
+        issuer.authorize(flow.path("url").asText(), Map.of()).replaceFirst(".*code=([^&]*).*", "$1");
+    String finish = "{\"flow\":%s,\"port\":8000,\"code\":\"%s\"}".formatted(flow.path("flow"), code);
+    issuer.behavior.givesRefreshTokens = true;
+
+    assertThat(second.send("POST", "/auth/login/finish", null, finish).code()).isEqualTo(201);
   }
 
   @Test
