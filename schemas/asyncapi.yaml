@@ -1659,6 +1659,13 @@ components:
                   values: string
               doc: Annotations of the domain cluster.x-k8s.io and its subdomains; null from releases before 0.4.
               default: null
+            - name: conditionReasons
+              type:
+                - "null"
+                - type: map
+                  values: string
+              doc: "The reason of each condition that has one, Ready included; null from releases before 0.8."
+              default: null
     MachineDesired:
       name: io.clusterapi.events.MachineDesired
       title: MachineDesired

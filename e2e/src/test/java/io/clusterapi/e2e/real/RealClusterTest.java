@@ -2,6 +2,8 @@ package io.clusterapi.e2e.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.e2e.snapshots.S3Server;
 import java.nio.file.Path;
@@ -57,16 +59,19 @@ class RealClusterTest {
               - {path: /etc/late, content: late, defer: true}
         """);
     cluster.patch(RealCluster.CORE, "MachineDeployment", "demo-md-0", "spec: {replicas: 2}");
-    cluster.awaitReady(1, 2);
+    cluster.until("a second worker has joined", () -> findJoined(cluster, old).isPresent());
 
-    JsonNode worker =
-        cluster.workers().stream()
-            .filter(machine -> !RealCluster.name(machine).equals(old))
-            .findFirst()
-            .orElseThrow();
+    JsonNode worker = findJoined(cluster, old).orElseThrow();
     String script = "/var/lib/cloud/instance/scripts/runcmd";
     assertThat(cluster.runOn(worker, "cat /etc/late; ls -1tr /etc/late /etc/early " + script))
         .containsSubsequence("late\n", "/etc/early\n", script + "\n", "/etc/late\n");
+  }
+
+  private static Optional<ObjectNode> findJoined(RealCluster cluster, String except) {
+    return cluster.workers().stream()
+        .filter(machine -> !RealCluster.name(machine).equals(except))
+        .filter(machine -> machine.at("/status").has("nodeRef") && !providerId(machine).isEmpty())
+        .findFirst();
   }
 
   private static String providerId(JsonNode object) {
