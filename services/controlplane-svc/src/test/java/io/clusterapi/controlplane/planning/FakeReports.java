@@ -21,12 +21,14 @@ import io.clusterapi.events.WorkloadObserved;
 import io.clusterapi.model.conditions.Fault;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /** Publishes the records that the other services would send about a {@link FakeCluster}. */
 final class FakeReports {
   private final FakeCluster cluster;
+  private final Map<String, Instant> sickSince = new HashMap<>();
 
   FakeReports(FakeCluster cluster) {
     this.cluster = cluster;
@@ -141,7 +143,9 @@ final class FakeReports {
     }
     return cluster.sick.contains(machine)
         ? List.of(
-            failed("HealthCheckSucceeded", "UnhealthyNode"),
+            Condition.newBuilder(failed("HealthCheckSucceeded", "UnhealthyNode"))
+                .setLastTransitionTime(sickSince.computeIfAbsent(machine, any -> cluster.table.now))
+                .build(),
             failed("OwnerRemediated", "WaitingForRemediation"))
         : List.of();
   }

@@ -13,6 +13,7 @@ import io.clusterapi.controlplane.planning.machines.UpToDate;
 import io.clusterapi.controlplane.planning.state.ControlPlaneMachine;
 import io.clusterapi.controlplane.planning.state.EtcdObservation;
 import io.clusterapi.controlplane.planning.state.EtcdQuorum;
+import io.clusterapi.loop.plan.InPlaceOrder;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.controlplane.KubeadmControlPlaneSpec;
 import io.clusterapi.planning.Note;
@@ -222,11 +223,25 @@ public final class Remediation {
         .or(() -> scope.initialized() ? stabilityObjection(scope) : Optional.empty());
   }
 
-  /** The remediation that created this Machine, if it failed so soon that this is a retry. */
+  /**
+   * The remediation that created this Machine, if it failed so soon that this is a retry. After a
+   * change of the spec, the earlier failures say nothing about the next attempt.
+   */
   private static Optional<RemediationData> recentRemediation(
       ControlPlaneMachine machine, ControlPlaneScope scope) {
+    Instant failedAt = unhealthySince(machine).filter(scope.now()::isAfter).orElse(scope.now());
     return replacementOf(machine)
-        .filter(last -> scope.now().isBefore(last.time().plus(minHealthyPeriod(scope))));
+        .filter(last -> failedAt.isBefore(last.time().plus(minHealthyPeriod(scope))))
+        .filter(last -> scope.upToDate().test(machine))
+        .filter(last -> InPlaceOrder.find(ControlPlaneMachine.annotations(machine)).isEmpty());
+  }
+
+  private static Optional<Instant> unhealthySince(ControlPlaneMachine machine) {
+    return machine.observed().stream()
+        .flatMap(seen -> seen.getConditions().stream())
+        .filter(condition -> condition.getType().equals("HealthCheckSucceeded"))
+        .map(condition -> condition.getLastTransitionTime())
+        .findFirst();
   }
 
   /** The remediation that created this Machine, if any. */
@@ -257,10 +272,9 @@ public final class Remediation {
     }
     Integer maxRetry = limits.map(limit -> limit.maxRetry).orElse(null);
     if (maxRetry != null && last.get().retryCount() >= maxRetry) {
-      scope.wakeAt(last.get().time().plus(minHealthyPeriod(scope)));
       return Optional.of(
           Objection.refused(
-              "%d retries in a row have failed (spec.remediation.maxRetry is %d)"
+              "%d retries in a row have failed (spec.remediation.maxRetry is %d); correct the spec, or raise that limit"
                   .formatted(last.get().retryCount(), maxRetry)));
     }
     return Optional.empty();

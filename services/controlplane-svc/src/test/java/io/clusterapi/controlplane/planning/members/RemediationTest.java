@@ -2,10 +2,13 @@ package io.clusterapi.controlplane.planning.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.controlplane.pki.CertificatePurpose;
+import io.clusterapi.controlplane.pki.ClusterSecrets;
 import io.clusterapi.controlplane.planning.FakeCluster;
 import io.clusterapi.controlplane.planning.FakeCluster.FakeMachine;
 import io.clusterapi.controlplane.planning.cluster.Labels;
 import io.clusterapi.controlplane.planning.cluster.Metadata;
+import io.clusterapi.controlplane.planning.machines.EtcdMembers;
 import io.clusterapi.controlplane.planning.machines.MachineHealth;
 import io.clusterapi.controlplane.planning.machines.RemediationData;
 import io.clusterapi.events.ConditionStatus;
@@ -15,9 +18,12 @@ import io.clusterapi.events.DeleteMachine;
 import io.clusterapi.events.MachineReport;
 import io.clusterapi.events.ReportedCondition;
 import io.clusterapi.loop.plan.OperationState;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.bootstrap.KubeadmConfigSpec;
 import io.clusterapi.model.conditions.Conditions;
-import io.clusterapi.model.controlplane.KubeadmControlPlaneSpec;
 import io.clusterapi.model.controlplane.KubeadmControlPlaneStatus.LastRemediation;
+import io.clusterapi.model.manifest.Limits;
+import io.clusterapi.model.manifest.Manifests;
 import io.clusterapi.model.operations.PreflightWaiver;
 import io.clusterapi.planning.FixedPoint;
 import java.time.Duration;
@@ -223,43 +229,37 @@ class RemediationTest {
   }
 
   @Test
-  void aReplacementThatFailsTooIsARetryWithinLimits() {
-    FakeCluster cluster = new FakeCluster(1);
+  void aMachineIsReplacedWithoutAnObservationOfExternalEtcd() {
+    FakeCluster cluster = new FakeCluster(3);
     cluster.change(
-        spec -> {
-          spec.remediation = new KubeadmControlPlaneSpec.Remediation();
-          spec.remediation.maxRetry = 1;
-          spec.remediation.retryPeriodSeconds = 600;
-          spec.remediation.minHealthyPeriodSeconds = 7200;
-        });
-    cluster.stuck = true;
+        spec ->
+            spec.kubeadmConfigSpec =
+                Mapper.value(
+                    Manifests.value(
+                        "clusterConfiguration: {etcd: {external: {endpoints: ['https://etcd.test'], caFile: /a, certFile: /b, keyFile: /c}}}",
+                        Limits.DEFAULT),
+                    KubeadmConfigSpec.class));
+    ClusterSecrets.Scope users =
+        new ClusterSecrets.Scope(
+            "default", "c1", Metadata.controllerReference(cluster.controlPlane()));
+    for (CertificatePurpose purpose :
+        List.of(CertificatePurpose.ETCD_CA, CertificatePurpose.API_SERVER_ETCD_CLIENT)) {
+      cluster.table.create(
+          ClusterSecrets.certificate(
+              users,
+              purpose,
+              FakeCluster.CERTIFICATES.get(CertificatePurpose.ETCD_CA).orElseThrow()));
+    }
     play(cluster);
-    mark(cluster, 0);
-    play(cluster);
-    String second = mark(cluster, 0);
-    play(cluster);
-    assertThat(cluster.machines).containsOnlyKeys(second);
-    assertThat(said(cluster, second).getReason()).isEqualTo("RemediationDeferred");
-    assertThat(said(cluster, second).getMessage()).contains("spec.remediation.retryPeriodSeconds");
+    assertThat(cluster.machines).hasSize(3);
 
-    cluster.table.now = cluster.table.now.plusSeconds(600);
+    String victim = mark(cluster, 1);
+    // The fake gives each Machine a member.
+    cluster.members.remove(victim);
     play(cluster);
-    assertThat(cluster.machines).hasSize(1).doesNotContainKey(second);
-    String third = mark(cluster, 0);
-    assertThat(
-            RemediationData.of(cluster.machines.get(third).annotations.get(Labels.REMEDIATION_FOR)))
-        .map(RemediationData::retryCount)
-        .contains(1);
-    cluster.table.now = cluster.table.now.plusSeconds(600);
-    play(cluster);
-    assertThat(cluster.machines).containsOnlyKeys(third);
-    assertThat(said(cluster, third).getReason()).isEqualTo("CannotBeRemediated");
-    assertThat(said(cluster, third).getMessage()).contains("spec.remediation.maxRetry is 1");
 
-    // After that time it no longer counts as a retry. It is planned again by itself.
-    cluster.table.now = cluster.table.now.plus(Duration.ofHours(2)).minusSeconds(605);
-    play(cluster);
-    assertThat(cluster.machines).hasSize(1).doesNotContainKey(third);
+    assertThat(cluster.machines).hasSize(3).doesNotContainKey(victim);
+    assertThat(cluster.done).doesNotContain(EtcdMembers.OBSERVE, EtcdMembers.REMOVE);
   }
 
   @Test
@@ -402,7 +402,7 @@ class RemediationTest {
         .toList();
   }
 
-  private static ReportedCondition said(FakeCluster cluster, String machine) {
+  static ReportedCondition said(FakeCluster cluster, String machine) {
     return report(cluster, machine).getConditions().stream()
         .filter(condition -> condition.getType().equals("OwnerRemediated"))
         .findFirst()
@@ -421,7 +421,7 @@ class RemediationTest {
         .orElseThrow();
   }
 
-  private static FakeMachine newest(FakeCluster cluster, Set<String> before) {
+  static FakeMachine newest(FakeCluster cluster, Set<String> before) {
     return cluster.machines.entrySet().stream()
         .filter(entry -> !before.contains(entry.getKey()))
         .map(Map.Entry::getValue)
@@ -453,20 +453,20 @@ class RemediationTest {
   }
 
   /** Marks a Machine as a MachineHealthCheck does. */
-  private static String mark(FakeCluster cluster, int index) {
+  static String mark(FakeCluster cluster, int index) {
     String name = List.copyOf(cluster.machines.keySet()).get(index);
     cluster.sick.add(name);
     cluster.publishMachines();
     return name;
   }
 
-  private static FakeCluster grown(int replicas) {
+  static FakeCluster grown(int replicas) {
     FakeCluster cluster = new FakeCluster(replicas);
     play(cluster);
     return cluster;
   }
 
-  private static void play(FakeCluster cluster) {
+  static void play(FakeCluster cluster) {
     new FixedPoint(
             cluster.actors().entrySet().stream()
                 .map(actor -> new FixedPoint.Actor(actor.getKey(), actor.getValue()))
