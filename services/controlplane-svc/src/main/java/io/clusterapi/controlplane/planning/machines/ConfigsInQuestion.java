@@ -1,6 +1,7 @@
 package io.clusterapi.controlplane.planning.machines;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.controlplane.planning.cluster.MachineConfigs;
 import io.clusterapi.model.Mapper;
@@ -23,6 +24,10 @@ public record ConfigsInQuestion(ObjectNode current, ObjectNode desired) {
       current.remove("initConfiguration");
       ObjectNode join = current.putObject(JOIN);
       copy(init, join, "timeouts", "patches", "skipPhases", "nodeRegistration");
+      if (join.get("skipPhases") instanceof ArrayNode phases) {
+        // Only init installs add-ons, so a join cannot list their phases.
+        phases.removeIf(phase -> phase.asText().matches("addon(/.*)?"));
+      }
       copy(init, join.putObject("controlPlane"), "localAPIEndpoint");
       copy(desired.path(JOIN), join, "caCertPath");
     }

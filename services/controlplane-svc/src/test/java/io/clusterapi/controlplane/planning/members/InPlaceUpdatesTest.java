@@ -265,6 +265,25 @@ joinConfiguration:
         .doesNotContain("abcdef");
   }
 
+  /** A join has no phases for add-ons. */
+  @Test
+  void addOnsThatInitSkippedAreNoDifferenceOfTheFirstMachine() {
+    cluster.change(
+        spec ->
+            spec.kubeadmConfigSpec =
+                Mapper.value(
+                    Manifests.value(
+                        "{initConfiguration: {skipPhases: [addon/kube-proxy, preflight, addon/coredns]},"
+                            + " joinConfiguration: {skipPhases: [preflight]}}",
+                        Limits.DEFAULT),
+                    KubeadmConfigSpec.class));
+    ConfigsInQuestion specs =
+        ConfigsInQuestion.of(
+            MachineConfigs.initSpec(cluster.controlPlane()), cluster.controlPlane());
+
+    assertThat(specs.current()).isEqualTo(specs.desired());
+  }
+
   private void start(int surge) {
     cluster.change(
         spec ->
