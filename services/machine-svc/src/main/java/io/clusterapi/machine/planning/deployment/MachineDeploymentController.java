@@ -161,13 +161,31 @@ public final class MachineDeploymentController implements Controller<MachineDepl
     if (sets.isEmpty()) {
       Objects.removeFinalizer(scope.object(), Labels.MACHINEDEPLOYMENT_FINALIZER);
     }
+    MachineSpec.Deletion timeouts = scope.object().getSpec().template.spec.deletion;
     for (MachineSet set : sets) {
-      if (!Objects.isDeleting(set)) {
+      if (Objects.isDeleting(set)) {
+        propagateTimeouts(timeouts, set, scope);
+      } else {
         scope.effect(
             new Effect.Delete(
                 set,
                 new Note(MachineReason.OwnerDeleting, "its MachineDeployment is being deleted")));
       }
+    }
+  }
+
+  /** A timeout is how users end a drain that holds up the deletion. */
+  private static void propagateTimeouts(
+      MachineSpec.Deletion timeouts, MachineSet set, PlanningScope<MachineDeployment, Void> scope) {
+    MachineSet next = Mapper.copy(set, MachineSet.class);
+    next.getSpec().template.spec.deletion = timeouts;
+    if (!Mapper.valueToTree(next.getSpec()).equals(Mapper.valueToTree(set.getSpec()))) {
+      scope.effect(
+          new Effect.Update(
+              next,
+              new Note(
+                  MachineReason.TemplateChanged,
+                  "the deletion timeouts of its MachineDeployment have changed")));
     }
   }
 
