@@ -41,6 +41,27 @@ class ClusterAndMachineRulesTest {
         .containsExactly(refusal);
   }
 
+  /** Selectors of add-ons use it, as with upstream. */
+  @Test
+  void aNewClusterGetsTheLabelWithItsNameAndKeepsIt() {
+    String label = "/metadata/labels/cluster.x-k8s.io~1cluster-name";
+    ObjectNode stored = Objects.create(Objects.valid("Cluster")).object();
+
+    assertThat(stored.at(label)).isEqualTo(stored.at("/metadata/name"));
+    assertThat(Objects.update(stored, Objects.valid("Cluster")).object().at(label))
+        .isEqualTo(stored.at("/metadata/name"));
+  }
+
+  /** Otherwise an upgrade of the management plane could install add-ons. */
+  @Test
+  void aClusterThatWasStoredWithoutTheLabelDoesNotGetIt() {
+    ObjectNode stored = Objects.create(Objects.valid("Cluster")).object();
+    stored.withObject("/metadata").remove("labels");
+
+    assertThat(Objects.update(stored, stored.deepCopy()).object().path("metadata").has("labels"))
+        .isFalse();
+  }
+
   @Test
   void aTopologyIsThereFromTheBeginningToTheEnd() {
     ObjectNode cluster =

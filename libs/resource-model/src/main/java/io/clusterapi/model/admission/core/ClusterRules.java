@@ -3,9 +3,11 @@ package io.clusterapi.model.admission.core;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.ForeignKinds;
+import io.clusterapi.model.Groups;
 import io.clusterapi.model.UnservedKinds;
 import io.clusterapi.model.admission.CertificateAnnotationRules;
 import io.clusterapi.model.admission.Cidrs;
+import io.clusterapi.model.admission.Names;
 import io.clusterapi.model.admission.Problems;
 import io.clusterapi.model.admission.Rules;
 import io.clusterapi.model.admission.Trees;
@@ -19,6 +21,14 @@ public final class ClusterRules implements Rules {
   public void applyDefaults(ObjectNode object, Optional<ObjectNode> existing) {
     if (object.path("spec").path("topology").isObject()) {
       Versions.prefix(object, "spec.topology.version");
+    }
+    // An older Cluster stays without the label, or selectors of add-ons could begin to match it.
+    String name = Trees.text(object, "metadata.name");
+    if (existing.map(old -> old.at("/metadata/labels").has(Groups.CLUSTER_NAME_LABEL)).orElse(true)
+        && !object.at("/metadata/labels").has(Groups.CLUSTER_NAME_LABEL)
+        && !name.isEmpty()
+        && Names.labelValue(name).isEmpty()) {
+      MachineSpecRules.putLabel(object, "metadata.labels", Groups.CLUSTER_NAME_LABEL, name);
     }
   }
 
