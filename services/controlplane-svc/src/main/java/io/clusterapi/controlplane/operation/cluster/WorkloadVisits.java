@@ -74,8 +74,13 @@ public class WorkloadVisits {
                           "Secret "
                               + CertificatePurpose.CLUSTER_CA.secretName(request.cluster())
                               + " has no tls.key"));
+      return joinToken(authority.key());
+    }
+
+    /** The same with another key than the CA's. */
+    public BootstrapToken joinToken(String key) {
       return JoinToken.of(
-          authority.key(),
+          key,
           request.json().path("owner").path("uid").asText(),
           request.json().path("tokenOrdinal").asText());
     }

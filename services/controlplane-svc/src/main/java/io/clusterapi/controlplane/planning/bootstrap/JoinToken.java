@@ -8,9 +8,9 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Derives a machine's bootstrap token from the key of the cluster's authority, so the token need
- * not be stored. Planner and operation compute it independently, and a retry after a crash gets the
- * same token. Deriving it needs the authority's key, which is worth more than any token.
+ * Derives a machine's bootstrap token from a {@link TokenKey}, usually the CA's key, so the token
+ * need not be stored. Planner and operation compute it independently, and a retry after a crash
+ * gets the same token.
  */
 public final class JoinToken {
   private static final int ID = 6;

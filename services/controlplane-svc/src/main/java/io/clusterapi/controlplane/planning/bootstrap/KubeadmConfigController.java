@@ -250,7 +250,7 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
     Optional<Credentials> authority = certificates.get(CertificatePurpose.CLUSTER_CA);
     boolean hasCertificates =
         role == BootstrapScope.Role.JOIN_WORKER
-            ? authority.map(Credentials::hasKey).orElse(false)
+            ? authority.isPresent()
             : certificates
                 .missing(ControlPlaneSpecs.externalEtcd(config.getSpec().clusterConfiguration))
                 .isEmpty();
@@ -274,14 +274,14 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
     String token = "";
     if (withToken) {
       TokenUpkeep.Step step = TokenUpkeep.plan(scope);
-      if (!step.ready()) {
+      if (step.token().isEmpty()) {
         conditions.setWaiting(
             step.problem().isEmpty()
                 ? "Creating a bootstrap token"
                 : "Creating a bootstrap token: " + step.problem());
         return;
       }
-      token = JoinToken.of(authority.orElseThrow().key(), scope.uid()).value();
+      token = step.token().get().value();
     }
     render(Metadata.name(config), role, certificates, token, scope);
   }

@@ -117,8 +117,8 @@ final class PoolConfig {
   private static void ensureData(
       ClusterCertificates certificates, PoolInstancesDesired pool, BootstrapScope scope) {
     KubeadmConfig config = scope.object();
-    Optional<Credentials> authority =
-        certificates.get(CertificatePurpose.CLUSTER_CA).filter(Credentials::hasKey);
+    Optional<Credentials> authority = certificates.get(CertificatePurpose.CLUSTER_CA);
+    Optional<TokenKey> key = authority.flatMap(found -> TokenKey.ensure(found, scope));
     authority.ifPresent(found -> scope.conditions().setCertificatesAvailable());
     boolean withToken = TokenUpkeep.needed(config.getSpec());
     Optional<String> waiting =
@@ -128,7 +128,10 @@ final class PoolConfig {
                     BootstrapScope.Role.JOIN_WORKER, authority.isPresent(), scope)
                 .or(
                     () ->
-                        withToken ? renewToken(authority.orElseThrow(), scope) : Optional.empty());
+                        key.isEmpty()
+                            ? Optional.of(TokenKey.describeWait(scope))
+                            : Optional.empty())
+                .or(() -> withToken ? renewToken(key.orElseThrow(), scope) : Optional.empty());
     if (waiting.isPresent()) {
       scope.conditions().setWaiting(waiting.get());
       return;
@@ -144,15 +147,13 @@ final class PoolConfig {
             Metadata.name(config),
             10,
             revision,
-            edition + digestReferenced(authority.orElseThrow(), scope));
+            edition + digestReferenced(key.orElseThrow(), scope));
     if (name.equals(config.getStatus().dataSecretName)
         && scope.snapshot().named(Secret.class, name).isPresent()) {
       scope.conditions().setAvailable();
     } else {
       String token =
-          withToken
-              ? JoinToken.of(authority.orElseThrow().key(), scope.uid(), ordinal).value()
-              : "";
+          withToken ? JoinToken.of(key.orElseThrow().value(), scope.uid(), ordinal).value() : "";
       KubeadmConfigController.render(
           name, BootstrapScope.Role.JOIN_WORKER, certificates, token, scope);
     }
@@ -170,9 +171,9 @@ final class PoolConfig {
 
   /**
    * A hash of the values that the spec takes from Secrets; empty if it takes none. It includes the
-   * CA's key, so that nobody can guess a password from the name of the data Secret.
+   * tokens' key, so that nobody can guess a password from the name of the data Secret.
    */
-  private static String digestReferenced(Credentials authority, BootstrapScope scope) {
+  private static String digestReferenced(TokenKey key, BootstrapScope scope) {
     JsonNode spec = Mapper.valueToTree(scope.object().getSpec());
     List<String> values =
         Stream.of("contentFrom", "passwdFrom")
@@ -187,13 +188,13 @@ final class PoolConfig {
                         .map(ChildNames::token)
                         .orElse("missing"))
             .toList();
-    return values.isEmpty() ? "" : ChildNames.token(authority.key(), String.join(",", values));
+    return values.isEmpty() ? "" : ChildNames.token(key.value(), String.join(",", values));
   }
 
   /**
    * @return why there is no valid token; empty if there is one
    */
-  private static Optional<String> renewToken(Credentials authority, BootstrapScope scope) {
+  private static Optional<String> renewToken(TokenKey key, BootstrapScope scope) {
     String ordinal = Long.toString(scope.memory().tokenOrdinal());
     Operation creation = scope.operation(TokenUpkeep.CREATE, ordinal);
     Operation.Progress progress = creation.take(Requests.AFTER_FAILURE);
@@ -208,15 +209,14 @@ final class PoolConfig {
             || scope.now().plus(RENEWAL).isBefore(madeAt)
             || scope.memory().tokenMadeAt() == 0
             || scope.memory().restores() != scope.restores()
-            || scope.memory().isTokenOutdated(authority);
+            || key.isNewerThanToken(scope);
     if (!due) {
       scope.wakeAt(madeAt.plus(RENEWAL));
       return Optional.empty();
     }
     if (progress == Operation.Progress.NOT_BEGUN) {
       creation.begin(
-          scope
-              .request()
+          key.request(scope)
               .put("lifeSeconds", TOKEN_LIFE.toSeconds())
               .put("tokenOrdinal", ordinal)
               .toString(),
@@ -226,7 +226,7 @@ final class PoolConfig {
               TOKEN_LIFE.toHours()));
     }
     if (scope.memory().tokenMadeAt() != 0
-        && !scope.memory().isTokenOutdated(authority)
+        && !key.isNewerThanToken(scope)
         && scope.now().isBefore(madeAt.plus(TOKEN_LIFE))) {
       scope.wakeAt(madeAt.plus(TOKEN_LIFE));
       return Optional.empty();
@@ -241,6 +241,7 @@ final class PoolConfig {
             secret ->
                 Metadata.isControlledBy(secret, scope.object())
                     && !Metadata.name(secret).equals(current)
+                    && !Metadata.name(secret).equals(TokenKey.secretName(scope))
                     && !kept.equals(Optional.of(Metadata.name(secret))))
         .forEach(
             secret ->

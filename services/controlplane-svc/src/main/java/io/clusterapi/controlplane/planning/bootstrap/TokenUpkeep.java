@@ -2,6 +2,7 @@ package io.clusterapi.controlplane.planning.bootstrap;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.controlplane.pki.CertificatePurpose;
+import io.clusterapi.controlplane.pki.Credentials;
 import io.clusterapi.controlplane.planning.certificates.Certificates;
 import io.clusterapi.controlplane.planning.cluster.ControlPlaneReason;
 import io.clusterapi.controlplane.planning.cluster.MachineConfigs;
@@ -10,6 +11,7 @@ import io.clusterapi.loop.plan.Operation;
 import io.clusterapi.model.bootstrap.KubeadmConfigSpec;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
+import io.clusterapi.workload.kubeadm.BootstrapToken;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -26,10 +28,10 @@ public final class TokenUpkeep {
   private TokenUpkeep() {}
 
   /**
-   * @param ready the token is valid and data can be rendered with it
+   * @param token the valid token that data can be rendered with; empty while there is none
    * @param problem why it could not be created; empty while nothing failed
    */
-  record Step(boolean ready, String problem) {}
+  record Step(Optional<BootstrapToken> token, String problem) {}
 
   /** Whether the machine finds its cluster by a token of ours. */
   public static boolean needed(KubeadmConfigSpec spec) {
@@ -45,6 +47,14 @@ public final class TokenUpkeep {
   }
 
   static Step plan(BootstrapScope scope) {
+    Optional<Credentials> authority =
+        Certificates.read(scope.cluster().name(), scope.snapshot())
+            .get(CertificatePurpose.CLUSTER_CA);
+    // A machine that has its data and its Node needs no key.
+    Optional<TokenKey> key =
+        authority
+            .filter(any -> !scope.joined() || !MachineConfigs.hasData(scope.object()))
+            .flatMap(found -> TokenKey.ensure(found, scope));
     Optional<Operation> running = Optional.empty();
     for (Operation creation : scope.operations(CREATE)) {
       switch (creation.take(Requests.AFTER_FAILURE)) {
@@ -53,21 +63,24 @@ public final class TokenUpkeep {
             scope.remember(
                 scope.memory().withToken(scope.now().toEpochMilli(), creation, scope.restores()));
         case FAILED -> {
-          return step(creation.problem(), scope);
+          return step(creation.problem(), key, scope);
         }
         case NOT_BEGUN -> throw new IllegalStateException(creation.id() + " has not begun");
       }
     }
     if (scope.joined()) {
       running.ifPresent(Operation::forget);
-      return step(Optional.empty(), scope);
+      return step(Optional.empty(), key, scope);
     }
     if (running.isPresent()) {
-      return step(running.get().problem(), scope);
+      return step(running.get().problem(), key, scope);
     }
     if (scope.leavesControlPlane()) {
       delete(scope);
-      return step(Optional.empty(), scope);
+      return step(Optional.empty(), key, scope);
+    }
+    if (key.isEmpty()) {
+      return step(scope.operation(TokenKey.GENERATE).problem(), key, scope);
     }
     Instant madeAt = Instant.ofEpochMilli(scope.memory().tokenMadeAt());
     Instant due = madeAt.plus(LIFE.dividedBy(3));
@@ -75,12 +88,12 @@ public final class TokenUpkeep {
     // before its refresh.
     boolean setBack = scope.now().plus(LIFE.dividedBy(3)).isBefore(madeAt);
     boolean lost = scope.memory().restores() != scope.restores();
-    if (setBack || lost || isOutdated(scope) || !scope.now().isBefore(due)) {
-      begin(scope);
+    if (setBack || lost || isOutdated(key.get(), scope) || !scope.now().isBefore(due)) {
+      begin(key.get(), scope);
     } else {
       scope.wakeAt(due);
     }
-    return step(Optional.empty(), scope);
+    return step(Optional.empty(), key, scope);
   }
 
   /** Deletes the token of a deleted Machine; see {@code LateJoin}. */
@@ -101,23 +114,22 @@ public final class TokenUpkeep {
     }
   }
 
-  private static Step step(Optional<String> problem, BootstrapScope scope) {
-    return new Step(scope.memory().tokenMadeAt() != 0 && !isOutdated(scope), problem.orElse(""));
+  private static Step step(Optional<String> problem, Optional<TokenKey> key, BootstrapScope scope) {
+    return new Step(
+        key.filter(found -> scope.memory().tokenMadeAt() != 0 && !isOutdated(found, scope))
+            .map(found -> JoinToken.of(found.value(), scope.uid())),
+        problem.orElse(""));
   }
 
   /** The data must get the token that exists. Once there is data, a new token would not help. */
-  private static boolean isOutdated(BootstrapScope scope) {
-    return !MachineConfigs.hasData(scope.object())
-        && Certificates.read(scope.cluster().name(), scope.snapshot())
-            .get(CertificatePurpose.CLUSTER_CA)
-            .filter(scope.memory()::isTokenOutdated)
-            .isPresent();
+  private static boolean isOutdated(TokenKey key, BootstrapScope scope) {
+    return !MachineConfigs.hasData(scope.object()) && key.isNewerThanToken(scope);
   }
 
-  private static void begin(BootstrapScope scope) {
+  private static void begin(TokenKey key, BootstrapScope scope) {
     boolean first = scope.memory().tokenMadeAt() == 0;
     String ordinal = Long.toString(scope.memory().tokenOrdinal());
-    ObjectNode request = scope.request();
+    ObjectNode request = key.request(scope);
     request.put("lifeSeconds", LIFE.toSeconds());
     scope
         .operation(CREATE, ordinal)

@@ -26,6 +26,7 @@ import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.Manifests;
 import io.clusterapi.model.operations.EtcdRestore;
 import io.clusterapi.model.rollout.PoolSettings;
+import io.clusterapi.planning.ChildNames;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
@@ -33,6 +34,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -160,6 +162,32 @@ class PoolConfigTest {
         .doesNotContain("old-password");
     assertThat(cluster.named(Secret.class, secret)).isEmpty();
     assertThat(List.of(revision(), digest())).containsExactly(revision, digest);
+  }
+
+  @Test
+  void aCaWithoutItsKeyGetsARandomKeyForTokens() {
+    Secret ca = cluster.get(Secret.class, "c1-ca");
+    ca.getData().remove("tls.key");
+    cluster.put(ca);
+
+    List<String> begun = List.copyOf(cluster.reconcile().begun());
+    assertThat(begun).singleElement().asString().contains(TokenKey.GENERATE);
+
+    Secret own =
+        ClusterSecrets.ofValue(
+            new ClusterSecrets.Scope("default", "c1", Metadata.controllerReference(config())),
+            ChildNames.child("mp-token-key", 10, Metadata.uid(config()), TokenKey.SECRET),
+            "random");
+    cluster.put(own);
+    cluster.succeed(begun.get(0), "{}");
+    String creation = List.copyOf(cluster.reconcile().begun()).get(0);
+    cluster.succeed(
+        creation, "{\"authority\":\"" + new TokenKey(authority, Optional.of(own)).id() + "\"}");
+    cluster.reconcile();
+
+    assertThat(cluster.reconcile().isIdle()).isTrue();
+    assertThat(data()).contains(JoinToken.of("random", Metadata.uid(config()), "1").value());
+    assertThat(cluster.named(Secret.class, Metadata.name(own))).isPresent();
   }
 
   private void putSecret(String password) {
