@@ -44,6 +44,10 @@ final class KubeadmSpelling {
     forEachConfig(
         objects,
         (spec, plane) -> {
+          // Upstream 1.11 could fail to write controlPlane.
+          if (spec.has("joinConfiguration") && !spec.has("initConfiguration")) {
+            spec.withObject("/joinConfiguration/controlPlane");
+          }
           boolean joins = spec.path("joinConfiguration").has("controlPlane");
           align(spec, plane.at("/spec/kubeadmConfigSpec"));
           spec.remove(joins ? "initConfiguration" : "joinConfiguration");

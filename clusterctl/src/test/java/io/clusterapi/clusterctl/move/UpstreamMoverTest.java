@@ -165,6 +165,21 @@ class UpstreamMoverTest {
         .isNotEqualTo(web.get("Cluster", "web").at("/metadata/uid"));
   }
 
+  /** Upstream 1.11 could fail to write joinConfiguration.controlPlane. */
+  @Test
+  void aJoinedMachineWithoutTheFieldControlPlaneKeepsItsJoinConfiguration() {
+    web.get("KubeadmConfig", "web-cp-q8z4n")
+        .withObject("/spec/joinConfiguration/nodeRegistration")
+        .put("name", "node-1");
+    web.serve(api, web.objects);
+
+    takeOver();
+
+    assertThat(ours("KubeadmConfig", "web-cp-q8z4n").at("/spec/joinConfiguration").fieldNames())
+        .toIterable()
+        .containsExactlyInAnyOrder("nodeRegistration", "controlPlane");
+  }
+
   @Test
   void aMissingAuthorityStopsTheImportBeforeAnythingChanges() {
     api.remove("/api/v1/namespaces/team/secrets/web-etcd");
