@@ -84,6 +84,25 @@ class ConvertTest extends CommandTest {
   }
 
   @Test
+  void theItemsOfAListAreConvertedAndAKindThatOnlyEndsInListStays() throws IOException {
+    Files.writeString(
+        folder.resolve("list.yaml"),
+        """
+        apiVersion: v1
+        kind: List
+        items:
+        - {apiVersion: cluster.x-k8s.io/v1beta1, kind: Cluster, metadata: {name: a}}
+        - {apiVersion: example.com/v1, kind: AllowList, metadata: {name: b}, spec: {}}
+        """);
+
+    assertThat(run("convert", "list.yaml")).isZero();
+
+    assertThat(read(out.toString()))
+        .map(object -> object.path("apiVersion").asText())
+        .containsExactly("cluster.x-k8s.io/v1beta2", "example.com/v1");
+  }
+
+  @Test
   void standardInputIsTheDefault() {
     assertThat(run("convert")).isZero();
     assertThat(out.toString()).contains("name: ${CLUSTER_NAME}");

@@ -9,8 +9,12 @@ import io.clusterapi.model.ForeignKinds;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.LeftVersions;
+import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
+import io.clusterapi.model.core.ClusterTopology;
 import io.clusterapi.model.core.MachineDeployment;
+import io.clusterapi.model.manifest.Limits;
+import io.clusterapi.model.manifest.Manifests;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -112,6 +116,19 @@ class ForeignClassTest {
     assertThat(newer.at("/spec/infrastructureRef/apiGroup").asText())
         .isEqualTo(Groups.INFRASTRUCTURE);
     assertThat(newer.at("/spec/deletion/nodeDrainTimeoutSeconds").asInt()).isEqualTo(90);
+  }
+
+  @Test
+  void aControlPlaneOfTheOlderContractGetsItsTaintsWithoutTheLevelSpec() {
+    ExampleClass world = new ExampleClass(MANIFEST);
+    world.cluster.getSpec().topology.controlPlane =
+        Mapper.value(
+            Manifests.value(
+                "taints: [{key: a, effect: NoSchedule, propagation: Always}]", Limits.DEFAULT),
+            ClusterTopology.ControlPlaneTopology.class);
+
+    assertThat(findSpec(world, "ToyControlPlane").at("/machineTemplate/taints/0/key").asText())
+        .isEqualTo("a");
   }
 
   @Test

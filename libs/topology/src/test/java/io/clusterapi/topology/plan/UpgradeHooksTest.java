@@ -115,6 +115,19 @@ class UpgradeHooksTest {
   }
 
   /** Lets each hook pass after a plan has been applied twice, and lets the Machines come up. */
+  /** The write of the new version may fail after the hook before it has passed. */
+  @Test
+  void noHookFollowsAStepThatTheControlPlaneHasNotReceived() {
+    world.cluster.getSpec().topology.version = "v1.34.6";
+    for (int hook = 0; hook < 2; hook++) {
+      new PendingHooks(world.cluster).pass(world.plan().upgrade().hook().orElseThrow());
+    }
+
+    assertThat(new PendingHooks(world.cluster).allowsStep("v1.34.6")).isTrue();
+    assertThat(world.all(KubeadmControlPlane.class).get(0).getSpec().version).isEqualTo("v1.33.9");
+    assertThat(world.plan().upgrade().hook()).isEmpty();
+  }
+
   private void finish() {
     for (int round = 0; round < 20; round++) {
       world.apply();

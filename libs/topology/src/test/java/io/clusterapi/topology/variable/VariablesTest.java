@@ -192,6 +192,39 @@ class VariablesTest {
     assertThat(Variables.complete(spec, topology, Optional.empty(), new Budget())).isEmpty();
   }
 
+  @Test
+  void aRuleOfAListVariableIsChecked() {
+    ClusterClassSpec spec =
+        Mapper.value(
+            yaml(
+                """
+                variables:
+                - name: zones
+                  required: true
+                  schema:
+                    openAPIV3Schema:
+                      type: array
+                      items: {type: string}
+                      x-kubernetes-validations: [{rule: "self.all(zone, zone != 'x')"}]
+                """),
+            ClusterClassSpec.class);
+
+    assertThat(
+            Variables.complete(
+                spec,
+                yaml("{variables: [{name: zones, value: [a]}]}"),
+                Optional.empty(),
+                new Budget()))
+        .isEmpty();
+    assertThat(
+            Variables.complete(
+                spec,
+                yaml("{variables: [{name: zones, value: [a, x]}]}"),
+                Optional.empty(),
+                new Budget()))
+        .hasSize(1);
+  }
+
   private static ObjectNode yaml(String text) {
     return (ObjectNode) Manifests.value(text, Limits.DEFAULT);
   }

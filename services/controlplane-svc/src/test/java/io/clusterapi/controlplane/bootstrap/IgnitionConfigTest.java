@@ -107,6 +107,9 @@ class IgnitionConfigTest {
     List<JsonNode> kubeadm = entries(config.at("/systemd/units"), "name", "kubeadm.service");
 
     assertThat(kubeadm).hasSize(1);
+    assertThat(kubeadm.get(0).path("contents").asText())
+        .as("/etc may be mounted noexec")
+        .contains("ExecStart=/bin/bash /etc/kubeadm.sh");
     assertThat(kubeadm.get(0).fieldNames()).toIterable().contains("enabled", "contents", "dropins");
     assertThat(config.at("/passwd/users/0/sshAuthorizedKeys"))
         .isEqualTo(Specs.tree("[key-1, key-2]"));

@@ -11,6 +11,7 @@ import io.clusterapi.events.Meta;
 import io.clusterapi.events.ResourceChanged;
 import io.clusterapi.events.WorkersObserved;
 import io.clusterapi.loop.runtime.TestCluster.Reconciliation;
+import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.APIEndpoint;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterSpec;
@@ -160,6 +161,18 @@ class ClusterControllerTest {
     world.reconcile();
     assertThat(world.cluster().getStatus().initialization.infrastructureProvisioned).isTrue();
     assertThat(world.isTrue("InfrastructureReady")).isTrue();
+  }
+
+  @Test
+  void aMissingControlPlaneIsTheReasonOfControlPlaneInitialized() {
+    world.create();
+    world.reconcile();
+
+    assertThat(
+            Conditions.reason(
+                world.cluster.get(Cluster.class, "c1").getStatus().conditions,
+                "ControlPlaneInitialized"))
+        .isEqualTo("ObjectDoesNotExist");
   }
 
   @Test

@@ -7,6 +7,7 @@ import static io.clusterapi.controlplane.planning.controlplane.Stages.run;
 import static io.clusterapi.controlplane.planning.controlplane.Stages.types;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.controlplane.pki.AdminKubeconfig;
 import io.clusterapi.controlplane.pki.ClusterSecrets;
 import io.clusterapi.controlplane.planning.FakeCluster;
@@ -15,11 +16,15 @@ import io.clusterapi.controlplane.planning.certificates.KubeconfigUpkeep;
 import io.clusterapi.controlplane.planning.cluster.Labels;
 import io.clusterapi.controlplane.planning.cluster.Metadata;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.manifest.Limits;
+import io.clusterapi.model.manifest.Manifests;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -83,6 +88,28 @@ class ControlPlaneSecretsTest {
     assertThat(AdminKubeconfig.renewAt(ClusterSecrets.readValue(after)).orElseThrow())
         .isAfter(due.plus(Duration.ofDays(180)));
     assertThat(types(cluster)).doesNotContain(KubeconfigUpkeep.ISSUE);
+  }
+
+  @Test
+  void aKubeconfigThatLacksItsClusterIsIssuedAgain() {
+    FakeCluster cluster = grown(1);
+    Secret secret = (Secret) cluster.table.objects().get("Secret/c1-kubeconfig");
+    String kubeconfig = ClusterSecrets.readValue(secret);
+    ObjectNode broken = (ObjectNode) Manifests.value(kubeconfig, Limits.DEFAULT);
+    broken.putArray("clusters");
+    byte[] value = broken.toString().getBytes(StandardCharsets.UTF_8);
+    cluster.table.update(
+        new SecretBuilder(secret)
+            .addToData("value", Base64.getEncoder().encodeToString(value))
+            .build());
+    cluster.table.now = AdminKubeconfig.renewAt(kubeconfig).orElseThrow();
+    cluster.table.settle();
+
+    run(cluster, KubeconfigUpkeep.ISSUE);
+
+    Secret after = (Secret) cluster.table.objects().get("Secret/c1-kubeconfig");
+    assertThat(AdminKubeconfig.readServer(ClusterSecrets.readValue(after)))
+        .isEqualTo(AdminKubeconfig.readServer(kubeconfig));
   }
 
   @Test

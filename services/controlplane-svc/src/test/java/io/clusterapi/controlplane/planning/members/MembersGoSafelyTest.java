@@ -173,6 +173,28 @@ class MembersGoSafelyTest {
     assertThat(cluster.done).contains(EtcdMembers.OBSERVE);
   }
 
+  /** The kubelet may register its Node before kubeadm has started etcd. */
+  @Test
+  void aLearnerStaysWhileAMachineWithANodeHasNoNamedMember() {
+    FakeCluster cluster = new FakeCluster(3);
+    cluster.play();
+    cluster.members.remove(
+        cluster.machines.keySet().stream()
+            .filter(name -> !name.equals(cluster.leader))
+            .findFirst()
+            .orElseThrow());
+    cluster.learners.add("not-started-yet");
+    cluster.change(spec -> spec.replicas = 5);
+    cluster.done.clear();
+    for (int minute = 0; minute < 15; minute++) {
+      cluster.table.now = cluster.table.now.plusSeconds(60);
+      cluster.table.settle();
+      look(cluster);
+      assertThat(removals(cluster)).isEmpty();
+    }
+    assertThat(cluster.done).contains(EtcdMembers.OBSERVE);
+  }
+
   /** Somebody joined it by hand; it does no harm. */
   @Test
   void aLivingMemberWithoutAMachineIsLeftAlone() {

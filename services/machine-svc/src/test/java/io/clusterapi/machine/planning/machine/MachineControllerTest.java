@@ -17,6 +17,7 @@ import io.clusterapi.machine.planning.state.Labels;
 import io.clusterapi.machine.planning.state.Objects;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.Machine;
+import io.clusterapi.model.core.MachineDeployment;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -195,6 +196,19 @@ class MachineControllerTest extends MachineFixture {
     World other = new World();
     other.cluster.put(World.standalone("m"));
     assertThat(other.cluster.reconcile().sent(PrepareBootstrap.class).get(0).getId()).isEqualTo(id);
+  }
+
+  @Test
+  void theKubeletOfAMachineWithoutAVersionIsNotCompared() {
+    world.nodeInfo = Map.of("kubeletVersion", "v1.30.0");
+    MachineDeployment deployment = World.deployment(1, "null");
+    deployment.getSpec().template.spec.version = null;
+    world.cluster.put(deployment);
+    world.settle();
+
+    Machine machine = world.machines().get(0);
+    assertThat(machine.getStatus().nodeInfo.getKubeletVersion()).isEqualTo("v1.30.0");
+    assertThat(Conditions.isTrue(machine.getStatus().conditions, "UpToDate")).isTrue();
   }
 
   @Test

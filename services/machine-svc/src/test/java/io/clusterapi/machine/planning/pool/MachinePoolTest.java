@@ -17,6 +17,7 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineHealthCheck;
 import io.clusterapi.model.core.MachinePool;
+import io.clusterapi.model.core.MachineSpec;
 import io.clusterapi.model.core.TemplateMetadata;
 import io.clusterapi.planning.MachineChange;
 import java.util.List;
@@ -400,6 +401,22 @@ class MachinePoolTest {
     assertThat(
             pool.world.cluster.view(WorkersObserved.class).orElseThrow().getRemainingWorkerCount())
         .isZero();
+  }
+
+  @Test
+  void deletionTimeoutsReachTheMachinesInPlace() {
+    PoolWorld pool = running(2);
+    pool.edit(
+        next -> {
+          next.getSpec().template.spec.deletion = new MachineSpec.Deletion();
+          next.getSpec().template.spec.deletion.nodeDrainTimeoutSeconds = 60;
+        });
+    pool.settle();
+
+    assertThat(pool.world.machines())
+        .extracting(machine -> machine.getSpec().deletion.nodeDrainTimeoutSeconds)
+        .containsExactly(60, 60);
+    assertThat(pool.started).isEqualTo(2);
   }
 
   @Test
