@@ -2,6 +2,7 @@ package io.clusterapi.clusterctl.move;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.admission.gate.Admission;
@@ -63,6 +64,55 @@ class TopologyRestTest {
     TopologyRest.check(objects);
 
     assertThat(objects.problems()).isEmpty();
+  }
+
+  /** Upstream 1.15 leaves the annotation cloned-from-name empty for such a template. */
+  @Test
+  void aClusterOfAClassWithInlineTemplatesMayMove() {
+    ObjectNode spec = objects.ofKind("ClusterClass").get(0).withObject("/spec");
+    inline(spec, "/infrastructure").put("infrastructureCluster", true);
+    inline(spec, "/controlPlane").put("controlPlane", true);
+    inline(spec, "/controlPlane/machineInfrastructure").put("controlPlane", true);
+    for (String place : List.of("bootstrap", "infrastructure")) {
+      inline(spec, "/workers/machineDeployments/0/" + place)
+          .withArray("/machineDeploymentClass/names")
+          .add(spec.at("/workers/machineDeployments/0/class"));
+    }
+    String clonedFrom = "cluster.x-k8s.io/cloned-from-name";
+    objects.all().stream()
+        .filter(object -> !MovingObjects.annotation(object, clonedFrom).isEmpty())
+        .forEach(object -> MovingObjects.annotate(object, clonedFrom, ""));
+
+    TopologyRest.check(objects);
+
+    assertThat(objects.problems()).isEmpty();
+  }
+
+  /** Turns a template object into the first patch, and returns that patch's matchResources. */
+  private ObjectNode inline(ObjectNode spec, String place) {
+    ObjectNode holder = (ObjectNode) spec.at(place);
+    ObjectNode reference = (ObjectNode) holder.remove("templateRef");
+    ObjectNode template =
+        objects
+            .find(reference.path("kind").asText(), "default", reference.remove("name").asText())
+            .orElseThrow();
+    objects.remove(template);
+    holder.set("template", reference);
+    ArrayNode patches = spec.withArray("/patches");
+    ObjectNode definition =
+        patches
+            .insertObject(0)
+            .put("name", "inline-" + patches.size())
+            .putArray("definitions")
+            .addObject();
+    definition
+        .putArray("jsonPatches")
+        .addObject()
+        .put("op", "add")
+        .put("path", "/spec/template")
+        .set("value", template.at("/spec/template"));
+    definition.set("selector", reference.deepCopy());
+    return definition.withObject("/selector/matchResources");
   }
 
   @Test
