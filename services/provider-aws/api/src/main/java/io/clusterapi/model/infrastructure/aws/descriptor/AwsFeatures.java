@@ -26,6 +26,8 @@ final class AwsFeatures {
           Feature.field(
               2, "AWSManagedControlPlaneTemplate", "spec.template.spec.roleAdditionalPolicies"),
           Feature.field(2, "AWSManagedMachinePool", "spec.roleAdditionalPolicies"),
+          Feature.field(5, "NodeadmConfig", "spec.files.defer"),
+          Feature.field(5, "NodeadmConfigTemplate", "spec.template.spec.files.defer"),
           Feature.field(5, "AWSManagedControlPlane", "spec.podIdentityAssociations"),
           Feature.field(
               5, "AWSManagedControlPlaneTemplate", "spec.template.spec.podIdentityAssociations"),
