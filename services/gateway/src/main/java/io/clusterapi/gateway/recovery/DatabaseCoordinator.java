@@ -49,6 +49,7 @@ public class DatabaseCoordinator {
 
   private boolean coordinating;
   private boolean again;
+  private boolean retrying;
   private volatile boolean stopped;
 
   DatabaseCoordinator(Vertx vertx, RecoveryCoordinator kafka) {
@@ -100,9 +101,7 @@ public class DatabaseCoordinator {
             new DatabaseOrder(Step.Watch, "", Map.of(), seen))
         .onSuccess(
             state -> {
-              if (!lastKnown.values().stream().allMatch(DatabaseState::needsNothing)) {
-                coordinate();
-              }
+              coordinate();
               later(
                   state.isPresent() ? BETWEEN_WATCHES : DatabaseState.WATCH,
                   () -> watch(service, state.orElse(null)));
@@ -112,28 +111,43 @@ public class DatabaseCoordinator {
 
   private synchronized void coordinate() {
     again = coordinating;
-    if (!coordinating) {
+    if (!coordinating && !lastKnown.values().stream().allMatch(DatabaseState::needsNothing)) {
       coordinating = true;
-      readAll().compose(this::giveOrders).onComplete(done -> finish());
+      readAll().compose(this::giveOrders).onComplete(done -> finish(done.succeeded()));
     }
   }
 
-  private synchronized void finish() {
+  /** An idle service that has missed a call may have nothing to report through its watch. */
+  private synchronized void finish(boolean reachedAll) {
     coordinating = false;
     if (again) {
       coordinate();
+    } else if (!reachedAll && !retrying) {
+      retrying = true;
+      later(RETRY, this::retry);
     }
   }
 
-  private Future<?> giveOrders(Answers answers) {
+  private synchronized void retry() {
+    retrying = false;
+    coordinate();
+  }
+
+  /** Fails unless every service has answered, and has taken its order. */
+  private Future<Void> giveOrders(Answers answers) {
     Map<String, DatabaseState> silent = new TreeMap<>();
     answers.silent().forEach(name -> silent.put(name, lastKnown.get(name)));
     Map<String, DatabaseOrder> orders = DatabaseOrder.next(answers.states(), silent);
     return Future.join(
-        services.stream()
-            .filter(one -> orders.containsKey(one.service()))
-            .map(one -> call(client, one, orders.get(one.service())))
-            .toList());
+            services.stream()
+                .filter(one -> orders.containsKey(one.service()))
+                .map(one -> call(client, one, orders.get(one.service())))
+                .toList())
+        .compose(
+            taken ->
+                silent.isEmpty()
+                    ? Future.succeededFuture()
+                    : Future.failedFuture("no answer from " + silent.keySet()));
   }
 
   private void later(Duration pause, Runnable work) {
