@@ -29,19 +29,27 @@ public final class BoundedCel {
 
   private final Cel cel;
   private final Map<String, Long> functionCosts;
+  private final boolean largeValues;
   private final Map<String, Program> programs = new ConcurrentHashMap<>();
 
   public BoundedCel(CelBuilder builder) {
-    this(builder, Map.of());
+    this(builder, Map.of(), false);
+  }
+
+  private BoundedCel(CelBuilder builder, Map<String, Long> functionCosts, boolean largeValues) {
+    this.cel = builder.build();
+    this.functionCosts = Map.copyOf(functionCosts);
+    this.largeValues = largeValues;
   }
 
   /**
+   * An environment whose variables hold whole API objects; see {@link Budget#forLargeValues}.
+   *
    * @param functionCosts the fixed work of each call, for functions that do more than read their
    *     operands
    */
-  public BoundedCel(CelBuilder builder, Map<String, Long> functionCosts) {
-    this.cel = builder.build();
-    this.functionCosts = Map.copyOf(functionCosts);
+  public static BoundedCel forObjects(CelBuilder builder, Map<String, Long> functionCosts) {
+    return new BoundedCel(builder, functionCosts, true);
   }
 
   /** CEL with the libraries for strings, lists, sets, optional values and regular expressions. */
@@ -115,7 +123,8 @@ public final class BoundedCel {
      * @throws io.clusterapi.topology.limit.LimitExceeded if the evaluation costs too much
      */
     public Object evaluate(Map<String, ?> variables, Budget budget) throws CelFailure {
-      CelCost cost = new CelCost(calls, functionCosts, budget);
+      CelCost cost =
+          new CelCost(calls, functionCosts, budget, largeValues ? budget.forLargeValues() : budget);
       budget.releaseMemory();
       budget.spend(10L * Budget.STEP);
       try {

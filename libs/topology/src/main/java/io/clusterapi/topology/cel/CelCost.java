@@ -50,12 +50,21 @@ final class CelCost implements CelEvaluationListener {
 
   private final Map<Long, Call> callsByLastOperand;
   private final Map<String, Long> functionCosts;
+  private final Budget steps;
+
+  /** Pays for the work that depends on the operands of a call. */
   private final Budget budget;
+
   private final Map<Long, Object> values = new HashMap<>();
   private Call running;
   private LimitExceeded exceeded;
 
-  CelCost(Map<Long, Call> callsByLastOperand, Map<String, Long> functionCosts, Budget budget) {
+  CelCost(
+      Map<Long, Call> callsByLastOperand,
+      Map<String, Long> functionCosts,
+      Budget steps,
+      Budget budget) {
+    this.steps = steps;
     this.functionCosts = functionCosts;
     this.callsByLastOperand = callsByLastOperand;
     this.budget = budget;
@@ -86,7 +95,11 @@ final class CelCost implements CelEvaluationListener {
   public void callback(CelExpr expression, Object value) {
     requireWithinLimits();
     try {
-      budget.spend(running != null && running.id() != expression.id() ? FAILED_CALL : Budget.STEP);
+      if (running != null && running.id() != expression.id()) {
+        budget.spend(FAILED_CALL);
+      } else {
+        steps.spend(Budget.STEP);
+      }
       values.put(expression.id(), value);
       running = callsByLastOperand.get(expression.id());
       if (running != null) {
@@ -108,7 +121,7 @@ final class CelCost implements CelEvaluationListener {
   private void spendOn(String function, List<Object> operands) {
     long first = Budget.shallowSize(operands.get(0));
     long second = operands.size() > 1 ? Budget.shallowSize(operands.get(1)) : 0;
-    budget.spend(functionCosts.getOrDefault(function, 0L));
+    steps.spend(functionCosts.getOrDefault(function, 0L));
     if (readsOneValue(function, operands)) {
       budget.spend(first + second);
       return;

@@ -27,6 +27,8 @@ public final class Budget {
 
   private static final long MAX_WORK = 100_000_000;
   private static final int MAX_VALUE_MIB = 2;
+  private static final int MAX_LARGE_VALUE_MIB = 16;
+  private static final int LARGE_VALUE_DISCOUNT = 10;
   private static final int MAX_MEMORY_MIB = 32;
   private static final int MAX_DEPTH = 100;
   private static final long MIB = 1024 * 1024;
@@ -39,6 +41,8 @@ public final class Budget {
   /** Also pays for the work of this budget; null if there is none. */
   private final Budget whole;
 
+  private final boolean largeValues;
+
   public Budget() {
     this(MAX_WORK, "one Cluster or class");
   }
@@ -48,10 +52,11 @@ public final class Budget {
    * @param holder what shares the budget, for the message
    */
   public Budget(long maxWork, String holder) {
-    this(maxWork, holder, null);
+    this(maxWork, holder, null, false);
   }
 
-  private Budget(long maxWork, String holder, Budget whole) {
+  private Budget(long maxWork, String holder, Budget whole, boolean largeValues) {
+    this.largeValues = largeValues;
     this.maxWork = maxWork;
     this.holder = holder;
     this.whole = whole;
@@ -59,7 +64,15 @@ public final class Budget {
 
   /** A smaller budget whose work counts against this one too. */
   public Budget part(long maxPart, String partHolder) {
-    return new Budget(maxPart, partHolder, this);
+    return new Budget(maxPart, partHolder, this, false);
+  }
+
+  /**
+   * A view of this budget for work on whole API objects. It allows larger values, and passes on a
+   * tenth of its work.
+   */
+  public Budget forLargeValues() {
+    return new Budget(2L * LARGE_VALUE_DISCOUNT * maxWork, holder, this, true);
   }
 
   /** Counts work. After the limit is exceeded, every further call fails too. */
@@ -67,7 +80,7 @@ public final class Budget {
     long counted = Math.min(Math.max(0, units), maxWork + 1);
     work += counted;
     if (whole != null) {
-      whole.spend(counted);
+      whole.spend(largeValues ? counted / LARGE_VALUE_DISCOUNT : counted);
     }
     if (isSpent()) {
       throw new LimitExceeded(
@@ -82,7 +95,7 @@ public final class Budget {
 
   /** Counts a new value. */
   public void allocate(long bytes) {
-    requireSize(bytes);
+    requireOwnSize(bytes);
     memory += Math.max(0, bytes);
     if (memory > MAX_MEMORY_MIB * MIB) {
       throw new LimitExceeded(
@@ -99,9 +112,17 @@ public final class Budget {
 
   /** Fails if a value of this size would be too large. Call it before the value is made. */
   public static void requireSize(long bytes) {
-    if (bytes > MAX_VALUE_MIB * MIB) {
+    requireSize(bytes, MAX_VALUE_MIB);
+  }
+
+  private void requireOwnSize(long bytes) {
+    requireSize(bytes, largeValues ? MAX_LARGE_VALUE_MIB : MAX_VALUE_MIB);
+  }
+
+  private static void requireSize(long bytes, int maxMib) {
+    if (bytes > maxMib * MIB) {
       throw new LimitExceeded(
-          "a string, list or map is too long: the limit is %d MiB".formatted(MAX_VALUE_MIB));
+          "a string, list or map is too long: the limit is %d MiB".formatted(maxMib));
     }
   }
 
@@ -118,7 +139,7 @@ public final class Budget {
       throw new LimitExceeded(
           "a list or map contains itself or exceeds the limit of %d levels".formatted(MAX_DEPTH));
     }
-    requireSize(size);
+    requireOwnSize(size);
     if (value instanceof Map<?, ?> map) {
       for (Map.Entry<?, ?> entry : map.entrySet()) {
         size = addSize(addSize(size, entry.getKey(), depth + 1), entry.getValue(), depth + 1);

@@ -54,7 +54,7 @@ final class KubernetesCel {
     }
     addLists(cel);
     addAuthorizer(cel);
-    return new BoundedCel(cel, Map.of("check", AUTHORIZER_COST));
+    return BoundedCel.forObjects(cel, Map.of("check", AUTHORIZER_COST));
   }
 
   private static void addLists(CelBuilder cel) {

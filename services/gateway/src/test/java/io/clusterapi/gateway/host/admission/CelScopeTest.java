@@ -23,6 +23,10 @@ class CelScopeTest {
     ObjectNode object = request.putObject("object");
     object.putObject("metadata").put("name", "md-12-3").put("namespace", "team");
     IntStream.range(0, items).forEach(object.putArray("items")::add);
+    return scope(request);
+  }
+
+  private static CelScope scope(ObjectNode request) {
     CelAuthorizer authorizer =
         new CelAuthorizer(
             check ->
@@ -88,6 +92,33 @@ class CelScopeTest {
   @Test
   void aLargeObjectMayBeComparedWithNullAndAskedForAKey() {
     assertThat(scope(100_000).holds("object != null && 'items' in object")).isTrue();
+  }
+
+  /** Each of them was within the limits of release 0.7, for an object of about 1.3 MB. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "object == oldObject && object.spec == oldObject.spec",
+        "object.spec.items.all(i, i.name.startsWith('item-') && i.size >= 0)",
+        "object.spec.items.all(i, i.name.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$'))",
+        "object.spec.items.all(i, i.name.lowerAscii().split('-')[0] in ['other', 'item'])",
+        "object.spec.items.all(i, !(i.name in object.spec.banned))",
+        "object.spec.items.exists(i, i.absent == 1 || i.size == 19999)",
+        "!object.spec.text.contains('BEGIN RSA PRIVATE KEY')",
+        "!object.spec.text.matches('(password|passphrase|secret|token) *[:=] *[A-Za-z0-9]{32}')",
+        "object.spec.text.split('\\n').size() > 50000 && object.spec.text.upperAscii() != ''",
+        "dyn(object).spec.items.size() == 20000"
+      })
+  void policiesCanReadLargeObjects(String expression) {
+    ObjectNode request = Mapper.json().createObjectNode();
+    ObjectNode spec = request.withObject("/object/spec").put("text", "some text\n".repeat(60_000));
+    for (int i = 0; i < 20_000; i++) {
+      spec.withArray("items").addObject().put("name", "item-" + i).put("size", i);
+    }
+    IntStream.range(0, 200).forEach(i -> spec.withArray("banned").add("banned-" + i));
+    request.set("oldObject", request.get("object").deepCopy());
+
+    assertThat(scope(request).holds(expression)).isTrue();
   }
 
   @Test
