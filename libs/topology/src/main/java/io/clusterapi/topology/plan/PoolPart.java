@@ -140,6 +140,10 @@ record PoolPart(
     ObjectNode object = ClusterObjects.fromTemplate(cluster, template.result(), reference);
     object.withObject("/metadata/labels").put(TopologyLabels.POOL, topology.name);
     Metadata.markClonedFrom(object, source);
+    if (reference.kind.equals("KubeadmConfig") && object.path("spec").isEmpty()) {
+      // The API rejects an empty spec, so the default format stands for one.
+      object.withObject("/spec").put("format", "cloud-config");
+    }
     ClassTemplates.admit(object, source);
     return object;
   }

@@ -43,7 +43,11 @@ class OptionalFieldsTest {
                 "spec.topology.workers.machineDeployments.healthCheck.remediation.triggerIf.unhealthyInRange",
                 "\"[1-3]\""));
     assertThat(found.failures()).isEmpty();
-    assertThat(found.unfilled()).isEmpty();
+    assertThat(found.unfilled())
+        .as("the fields that the API rejects")
+        .containsExactlyInAnyOrder(
+            "spec.topology.workers.machineDeployments.version",
+            "spec.topology.workers.machinePools.version");
   }
 
   @Test
