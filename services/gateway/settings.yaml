@@ -10,7 +10,7 @@ Gateway:
   capi.gateway.loopback.certificate: PEM file with a second certificate, for clients that call `localhost` or `127.0.0.1`. `./capi` sets it.
   capi.gateway.loopback.key: PEM file with the private key for `capi.gateway.loopback.certificate`.
   capi.gateway.restore-port: The loopback port of `capi.restore.listen`, which the gateway then serves below `/restores`. `./capi` sets it.
-  capi.external-url: '`https://HOST` or `https://HOST:PORT`, at which [other hosts](../guide/external-access.md) reach the API and the web UI. On Kubernetes, it is only the default of `capi.page.url`.'
+  capi.external-url: '`https://HOST` or `https://HOST:PORT`, at which [other hosts](../guide/external-access.md) reach the API and the web UI. It also names this management plane to [its predecessor](../guide/disaster-recovery.md#the-old-management-plane-returns). On Kubernetes, it is otherwise only the default of `capi.page.url`.'
   capi.gateway.client-ca:
     default: none, required without a host cluster
     meaning: PEM file with the CA for client certificate authentication. A certificate's common name is the username, and its organizations are the groups.
