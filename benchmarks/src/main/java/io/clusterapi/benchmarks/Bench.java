@@ -82,6 +82,7 @@ public final class Bench implements Runnable {
         new FleetBenchmark(),
         new RestartBenchmark(Set.of()),
         new RepublishBenchmark(),
+        new RecoveryBenchmark(),
         new ReplicasBenchmark(),
         new IdleBenchmark(),
         new HeapBenchmark(),
