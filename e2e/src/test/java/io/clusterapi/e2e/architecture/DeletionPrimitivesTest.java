@@ -62,7 +62,12 @@ class DeletionPrimitivesTest {
           new Primitive(
               Transition.ResourceWrite.class,
               "<init>",
-              Set.of("RoundWrites", "PanacheResourceStore", "MoveTransitions", "Transition")),
+              Set.of(
+                  "RoundWrites",
+                  "PanacheResourceStore",
+                  "MoveTransitions",
+                  "PausedCondition",
+                  "Transition")),
           new Primitive(PartDriver.class, "delete", Set.of("PartOperations.delete")),
           // The survey passes this request only to the drivers' lists.
           new Primitive(PartRequests.class, "ofDeletion", Set.of("DeletionSurvey.attempt")),

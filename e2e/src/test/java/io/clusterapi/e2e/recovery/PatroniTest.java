@@ -86,7 +86,6 @@ class PatroniTest {
 
     String output = clusterctl(0, "restore --in-place");
 
-    System.out.println(output);
     assertThat(output).contains("adopts Machine", "No cluster is held");
     awaitWorkers(3);
     assertThat(stack.ledger().history("shop")).isEqualTo(before);

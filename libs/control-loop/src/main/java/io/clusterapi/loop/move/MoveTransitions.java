@@ -8,6 +8,7 @@ import io.clusterapi.loop.persistence.ResourceChange;
 import io.clusterapi.loop.persistence.StoredResource;
 import io.clusterapi.loop.persistence.SystemMetadata;
 import io.clusterapi.loop.persistence.Transition;
+import io.clusterapi.loop.persistence.move.PausedCondition;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.plan.HostAdopter;
 import io.clusterapi.loop.plan.OperationIntent;

@@ -6,6 +6,7 @@ import io.clusterapi.loop.persistence.Commits;
 import io.clusterapi.loop.persistence.Fence;
 import io.clusterapi.loop.persistence.MoveReason;
 import io.clusterapi.loop.persistence.ResourceStore;
+import io.clusterapi.loop.persistence.move.PausedCondition;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.loop.runtime.Standstill;
 import io.clusterapi.model.Kinds;

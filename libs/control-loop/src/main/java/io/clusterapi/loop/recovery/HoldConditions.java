@@ -2,7 +2,6 @@ package io.clusterapi.loop.recovery;
 
 import static io.clusterapi.loop.recovery.LossDetector.await;
 
-import io.clusterapi.loop.move.PausedCondition;
 import io.clusterapi.loop.persistence.Commits;
 import io.clusterapi.loop.persistence.JournalEntry;
 import io.clusterapi.loop.persistence.MoveReason;
@@ -10,6 +9,7 @@ import io.clusterapi.loop.persistence.ResourceQuery;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.loop.persistence.StoredResource;
 import io.clusterapi.loop.persistence.move.MoveRows;
+import io.clusterapi.loop.persistence.move.PausedCondition;
 import io.clusterapi.loop.persistence.recovery.DatabaseCheckRows;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.model.Kind;

@@ -1,4 +1,4 @@
-package io.clusterapi.loop.move;
+package io.clusterapi.loop.persistence.move;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.loop.persistence.ResourceChange;
