@@ -5,6 +5,7 @@ info:
   title: Cluster API on Kafka
   version: "1"
   description: "Desired and observed state of clusters and their machines, the commands between services, and the intake of manifests. A value is Avro single-object encoding: the bytes C3 01, the CRC-64-AVRO fingerprint of the writer's schema (little endian), the binary body. Delivery is at least once: ignore records that are not newer by meta.resourceVersion (states) or repeat an id (commands, results). Records of one cluster are in one partition, chosen by the first two parts of the key. Records that cannot be read or applied go to the topic's dead letters with the reason in the header dead-letter-reason."
+  x-topic-prefix: "The setting capi.kafka.prefix goes before every address, and is empty by default. To print this document with your prefix, run capi topics -o asyncapi. To list all topics with their settings and ACLs, run capi topics."
   license:
     name: Apache-2.0
 defaultContentType: application/avro
@@ -556,6 +557,7 @@ channels:
           cleanup.policy:
             - delete
           retention.ms: 604800000
+          max.message.bytes: 3145728
         bindingVersion: 0.5.0
     x-dead-letters: capi.manifests.v1.dlq
   capi.manifests.results.v1:
