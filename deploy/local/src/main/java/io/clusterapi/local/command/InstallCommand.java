@@ -20,6 +20,7 @@ import io.clusterapi.local.server.MemberSetup;
 import io.clusterapi.local.server.ReleaseFormat;
 import io.clusterapi.local.server.RestoreRecord;
 import io.clusterapi.local.server.ServerRestore;
+import io.clusterapi.local.server.ServerRestore.Mode;
 import io.clusterapi.local.server.StorageChecks;
 import io.clusterapi.local.settings.SettingCatalog;
 import io.clusterapi.local.settings.SettingType;
@@ -94,6 +95,12 @@ final class InstallCommand implements Callable<Integer> {
           "File that contains the backup's passphrase, or /dev/stdin. Default: prompt for it.")
   private Path passphraseFile;
 
+  @Option(
+      names = "--drill",
+      description =
+          "With --restore, only compares the backup with the clouds. Changes no cluster, and fences no server.")
+  private boolean drill;
+
   @Option(names = "--dry-run", description = "Runs the checks and shows the plan. Changes nothing.")
   private boolean dryRun;
 
@@ -117,9 +124,10 @@ final class InstallCommand implements Callable<Integer> {
     requirePackage(capi);
     Installation installation = capi.server();
     installation.requireRoot();
-    if (backup == null && passphraseFile != null) {
+    if (backup == null && (passphraseFile != null || drill)) {
       throw new Failure(
-          "--passphrase-file only applies to --restore.", "Remove it, or add --restore.");
+          "%s only applies to --restore.".formatted(drill ? "--drill" : "--passphrase-file"),
+          "Remove it, or add --restore.");
     }
     if (backup != null && from != null) {
       throw new Failure("--restore and --from each bring their own data.", "Remove one.");
@@ -152,14 +160,24 @@ final class InstallCommand implements Callable<Integer> {
     String passphrase = SecretInput.readPassphrase(passphraseFile);
     BackupSummary summary = BackupSummary.read(backup.toAbsolutePath(), passphrase);
     ServerRestore restore = new ServerRestore(installation, steps(), terminal::line);
-    InstallPlan plan = restore.prepare(release(capi), summary, overrides(), dryRun);
+    Mode mode = drill ? Mode.DRILL : Mode.RESTORE;
+    InstallPlan plan =
+        restore.prepare(release(capi), summary, overrides(), dryRun ? Mode.DRY_RUN : mode);
     apply(plan);
     if (dryRun) {
       return 0;
     }
     int exitCode =
         ObjectRestore.run(
-            summary.file(), passphrase, plan.layout().state().adminKubeconfig(), terminal.out());
+            summary.file(),
+            passphrase,
+            drill,
+            plan.layout().state().adminKubeconfig(),
+            terminal.out());
+    if (drill) {
+      new RestoreRecord(installation).findUnfinished().map(Failure::text).ifPresent(terminal::line);
+      return exitCode;
+    }
     restore.finish();
     new StartMonitor(installation, line -> {}).awaitReady(plan.options());
     awaitHealthy(plan, terminal);

@@ -11,14 +11,16 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 
 /** Runs {@code clusterctl restore} in this process. */
 final class ObjectRestore {
   private ObjectRestore() {}
 
-  /** Returns the exit code of a restore that has finished, which says whether clusters are held. */
-  static int run(Path backup, String passphrase, Path kubeconfig, PrintStream out) {
+  /** Returns the exit code of a restore that has finished, which says whether clusters differ. */
+  static int run(Path backup, String passphrase, boolean drill, Path kubeconfig, PrintStream out) {
     Terminal terminal =
         new Terminal(
             new PrintWriter(out, true, UTF_8),
@@ -28,13 +30,14 @@ final class ObjectRestore {
             Map.of(),
             Path.of(""),
             Clock.systemUTC());
-    int exitCode =
-        Clusterctl.run(
-            terminal,
-            "restore",
-            backup.toString(),
-            "--passphrase-file=-",
-            "--kubeconfig=" + kubeconfig);
+    List<String> arguments =
+        new ArrayList<>(
+            List.of(
+                "restore", backup.toString(), "--passphrase-file=-", "--kubeconfig=" + kubeconfig));
+    if (drill) {
+      arguments.add("--drill");
+    }
+    int exitCode = Clusterctl.run(terminal, arguments.toArray(String[]::new));
     if (exitCode != 0 && exitCode != ExitCodes.NOT_AVAILABLE) {
       throw new Failure(
           "The services are installed, but the restore has not finished.",

@@ -4,6 +4,7 @@ import io.clusterapi.local.Component;
 import io.clusterapi.local.ServiceNetwork;
 import io.clusterapi.local.settings.SettingCatalog;
 import io.clusterapi.local.settings.SettingType;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeSet;
@@ -44,15 +45,21 @@ public final class SettingChecks implements InstallStep {
                 checkSetting(key, value.strip(), plan, preflight);
               }
             });
-    boolean severalServers = plan.setting(ServiceNetwork.ADDRESS).isPresent();
     UnitFiles.writableDirectories(plan.options())
-        .forEach((key, directory) -> preflight.requireWritable(key, directory, severalServers));
+        .forEach((key, path) -> preflight.requireWritable(key, path, mayBeShared(plan, path)));
     if (plan.options().replicas() > 1) {
       preflight.problem(
           "capi.local.replicas is %d, but a server runs each service once. Replace it with capi.kafka.partitions=6, and add servers for high availability."
               .formatted(plan.options().replicas()));
     }
     checkEnvironment(plan, preflight);
+  }
+
+  /** The server whose backup is being restored may still run, as it does in a drill. */
+  private static boolean mayBeShared(InstallPlan plan, Path directory) {
+    return plan.setting(ServiceNetwork.ADDRESS).isPresent()
+        || (Files.exists(plan.layout().staging())
+            && !plan.installation().files().owner(directory).orElse("").startsWith("0:"));
   }
 
   private static void checkSetting(

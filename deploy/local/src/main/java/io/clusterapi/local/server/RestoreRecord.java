@@ -14,22 +14,30 @@ public record RestoreRecord(Installation installation) {
   private static final String ID = "id";
   private static final String FILE = "file";
   private static final String DATABASE = "database";
+  private static final String DRILL = "drill";
+  private static final String ERASE = "sudo capi uninstall --purge --force";
 
   /** Whether a restore has begun, and has not finished. */
   public boolean isOpen() {
     return Files.exists(open());
   }
 
-  /** Tells the operator of an open restore. */
+  /** Tells the operator of an open restore. It never advises turning a drill into a restore. */
   public Optional<Failure> findUnfinished() {
+    if (read(open(), DRILL).equals(Optional.of("true"))) {
+      return Optional.of(
+          new Failure(
+              "This server is used for a recovery drill, and manages no cluster.",
+              "Erase it when you are done: " + ERASE));
+    }
     return read(open(), FILE)
         .map(
             file ->
                 new Failure(
                     "The restore of this server has not finished, so other hosts cannot reach its API.",
                     ("Repeat: sudo capi install --restore %s --passphrase-file FILE\n"
-                            + "To start over, copy your backups elsewhere, and run: sudo capi uninstall --purge --force")
-                        .formatted(ShellWord.of(file))));
+                            + "To start over, copy your backups elsewhere, and run: %s")
+                        .formatted(ShellWord.of(file), ERASE)));
   }
 
   boolean isOpenFor(BackupSummary backup) {
@@ -45,12 +53,13 @@ public record RestoreRecord(Installation installation) {
     return !isOpen() && read(finished(), ID).equals(Optional.of(backup.id()));
   }
 
-  void begin(BackupSummary backup, String databaseUrl) {
+  void begin(BackupSummary backup, String databaseUrl, boolean drill) {
     SettingsFile record =
         new SettingsFile(open(), "")
             .with(ID, backup.id())
             .with(FILE, backup.file().toString())
-            .with(DATABASE, databaseUrl);
+            .with(DATABASE, databaseUrl)
+            .with(DRILL, Boolean.toString(drill));
     installation.files().write(open(), record.text(), "rw-r-----");
     installation.files().sync(open());
   }

@@ -30,15 +30,23 @@ public record ServerRestore(
     Installation installation, List<InstallStep> steps, Consumer<String> out) {
   private static final String UNCHANGED = " Nothing was changed.";
 
+  /** What follows the checks. */
+  public enum Mode {
+    /** The unpacked files are removed again. */
+    DRY_RUN,
+    /** The objects are only compared with the clouds, so the restore stays open. */
+    DRILL,
+    RESTORE
+  }
+
   /**
    * Unpacks the backup, checks the result, and records that the restore has begun. If a check
    * fails, it removes what it unpacked.
    *
    * @param flags the settings of the command line
-   * @param dryRun whether to remove the files in any case
    */
   public InstallPlan prepare(
-      Release release, BackupSummary backup, Map<String, String> flags, boolean dryRun) {
+      Release release, BackupSummary backup, Map<String, String> flags, Mode mode) {
     RestoreRecord record = new RestoreRecord(installation);
     if (installation.exists() && record.hasFinished(backup)) {
       return new InstallPlanner(installation, steps, out).plan(release, flags, Optional.empty());
@@ -64,17 +72,17 @@ public record ServerRestore(
       if (!resumes) {
         configuration.unpack(files);
       }
-      if (!resumes || !dryRun) {
+      if (!resumes || mode != Mode.DRY_RUN) {
         files.stage(configuration.keys());
       }
       List<InstallStep> checks = new ArrayList<>(steps);
       checks.add(0, new EmptyDatabase(record));
       InstallPlan plan =
           new InstallPlanner(installation, checks, out).plan(release, overrides, Optional.empty());
-      if (dryRun) {
+      if (mode == Mode.DRY_RUN) {
         files.undo();
       } else {
-        record.begin(backup, databaseUrl(plan));
+        record.begin(backup, databaseUrl(plan), mode == Mode.DRILL);
       }
       return plan;
     } catch (RuntimeException e) {

@@ -88,6 +88,13 @@ class SharedDirectoryTest {
   }
 
   @Test
+  void aRestoreDoesNotTakeItEither() throws IOException {
+    Files.createDirectories(layout.staging());
+
+    assertThatThrownBy(() -> plan(Map.of())).hasMessageContaining("usermod --uid 997 capi");
+  }
+
+  @Test
   void anIdThatAnotherUserHasIsNamed() {
     users.put("postgres", "997");
 
@@ -115,10 +122,11 @@ class SharedDirectoryTest {
   }
 
   private InstallPlan plan() {
+    return plan(Map.of(ServiceNetwork.ADDRESS, "127.0.0.2"));
+  }
+
+  private InstallPlan plan(Map<String, String> settings) {
     return new InstallPlanner(installation, List.of(new SettingChecks()), warning -> {})
-        .plan(
-            new Release(layout.systemPackage(), "1.0.0-abc"),
-            Map.of(ServiceNetwork.ADDRESS, "127.0.0.2"),
-            Optional.empty());
+        .plan(new Release(layout.systemPackage(), "1.0.0-abc"), settings, Optional.empty());
   }
 }

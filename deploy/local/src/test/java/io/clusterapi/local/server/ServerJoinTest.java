@@ -78,7 +78,7 @@ class ServerJoinTest {
       assertThatThrownBy(
               () ->
                   new ServerRestore(two, List.of(), said::add)
-                      .prepare(release(two), backup, settings, false))
+                      .prepare(release(two), backup, settings, ServerRestore.Mode.RESTORE))
           .hasMessageContaining("The database of capi.postgres.url is not empty");
       Path file = directory.resolve("capi.join");
       String key = new ServerJoin(one, List.of(), said::add).invite(file);

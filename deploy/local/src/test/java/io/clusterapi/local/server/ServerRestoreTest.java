@@ -18,6 +18,7 @@ import io.clusterapi.local.install.ScriptedHost;
 import io.clusterapi.local.install.SettingChecks;
 import io.clusterapi.local.install.SystemFiles;
 import io.clusterapi.local.install.Systemd;
+import io.clusterapi.local.server.ServerRestore.Mode;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.archive.InstallationFiles;
 import java.io.IOException;
@@ -129,7 +130,7 @@ class ServerRestoreTest {
     assertThatThrownBy(() -> prepare(backup("a"), Map.of("capi.log.levle", "INFO")))
         .hasMessageContaining("There is no setting");
     assertThat(listFiles()).isEqualTo(before);
-    restore().prepare(release(), backup("a"), Map.of(), true);
+    restore().prepare(release(), backup("a"), Map.of(), Mode.DRY_RUN);
     assertThat(listFiles()).isEqualTo(before);
   }
 
@@ -170,6 +171,15 @@ class ServerRestoreTest {
   }
 
   @Test
+  void noAdviceTurnsADrillIntoARestore() {
+    restore().prepare(release(), backup("a"), Map.of(), Mode.DRILL);
+
+    assertThat(new RestoreRecord(server).findUnfinished().orElseThrow().text())
+        .contains("drill")
+        .doesNotContain("--restore");
+  }
+
+  @Test
   void aBackupWithoutSettingsNeedsItsCloudsAndBringsItsProviders() {
     BackupSummary old =
         new BackupSummary(
@@ -203,7 +213,7 @@ class ServerRestoreTest {
   }
 
   private InstallPlan prepare(BackupSummary backup, Map<String, String> flags) {
-    return restore().prepare(release(), backup, flags, false);
+    return restore().prepare(release(), backup, flags, Mode.RESTORE);
   }
 
   private ServerRestore restore() {
