@@ -190,6 +190,8 @@ final class DataCenter implements BeforeAllCallback, AfterEachCallback, AfterAll
       server.remove();
     }
     Podman.run("network", "rm", "--force", NETWORK);
+    // The engine would not give the subnet to the next class.
+    client().attempt("ip address delete %s/32 dev lo".formatted(CLIENT_ADDRESS));
     Files.writeString(hostsFile, originalHosts);
     Commands.run(new ProcessBuilder("rm", "-rf", "--one-file-system", directory.toString()));
   }
