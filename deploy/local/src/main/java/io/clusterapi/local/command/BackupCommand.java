@@ -7,6 +7,7 @@ import io.clusterapi.clusterctl.move.Plane;
 import io.clusterapi.clusterctl.move.PlaneBackup;
 import io.clusterapi.local.install.Installation;
 import io.clusterapi.local.server.ServerFiles;
+import io.clusterapi.local.terminal.SecretInput;
 import io.clusterapi.local.terminal.Terminal;
 import io.clusterapi.model.archive.InstallationFiles;
 import java.nio.file.Path;

@@ -9,6 +9,7 @@ import io.clusterapi.local.install.Installer;
 import io.clusterapi.local.install.Release;
 import io.clusterapi.local.server.Membership;
 import io.clusterapi.local.server.ServerJoin;
+import io.clusterapi.local.terminal.SecretInput;
 import io.clusterapi.local.terminal.ShellWord;
 import io.clusterapi.local.terminal.Terminal;
 import java.nio.file.Path;

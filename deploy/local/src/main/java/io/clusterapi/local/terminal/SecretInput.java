@@ -1,4 +1,4 @@
-package io.clusterapi.local.command;
+package io.clusterapi.local.terminal;
 
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.local.settings.SettingsFile;
@@ -6,14 +6,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Reads a secret from the file that an option names, or else from the terminal. */
-final class SecretInput {
+public final class SecretInput {
   private SecretInput() {}
 
   /**
    * @param file null without the option
    * @param name such as "key of the join file"
    */
-  static String read(Path file, String option, String name) {
+  public static String read(Path file, String option, String name) {
     if (file != null) {
       if (Files.notExists(file)) {
         throw new Failure(
@@ -32,7 +32,8 @@ final class SecretInput {
     return new String(typed);
   }
 
-  static String readPassphrase(Path file) {
+  /** The first line, as clusterctl reads it. */
+  public static String readPassphrase(Path file) {
     return read(file, "--passphrase-file", "passphrase of the backup")
         .lines()
         .findFirst()

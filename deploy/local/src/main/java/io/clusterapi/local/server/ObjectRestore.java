@@ -1,4 +1,4 @@
-package io.clusterapi.local.command;
+package io.clusterapi.local.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -9,6 +9,7 @@ import io.clusterapi.clusterctl.command.options.Terminal;
 import java.io.ByteArrayInputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -16,15 +17,17 @@ import java.util.List;
 import java.util.Map;
 
 /** Runs {@code clusterctl restore} in this process. */
-final class ObjectRestore {
+public final class ObjectRestore {
   private ObjectRestore() {}
 
   /** Returns the exit code of a restore that has finished, which says whether clusters differ. */
-  static int run(Path backup, String passphrase, boolean drill, Path kubeconfig, PrintStream out) {
+  public static int run(
+      Path backup, String passphrase, boolean drill, Path kubeconfig, PrintStream out) {
+    StringWriter errors = new StringWriter();
     Terminal terminal =
         new Terminal(
             new PrintWriter(out, true, UTF_8),
-            new PrintWriter(System.err, true, UTF_8),
+            new PrintWriter(errors, true),
             new ByteArrayInputStream(passphrase.getBytes(UTF_8)),
             false,
             Map.of(),
@@ -40,9 +43,10 @@ final class ObjectRestore {
     int exitCode = Clusterctl.run(terminal, arguments.toArray(String[]::new));
     if (exitCode != 0 && exitCode != ExitCodes.NOT_AVAILABLE) {
       throw new Failure(
-          "The services are installed, but the restore has not finished.",
-          "Fix the cause, and repeat this command.");
+          errors.toString().strip().replaceFirst("^error: ", ""),
+          "The services are installed. Fix the cause, and repeat this command.");
     }
+    out.print(errors);
     return exitCode;
   }
 }
