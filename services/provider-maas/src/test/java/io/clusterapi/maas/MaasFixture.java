@@ -265,6 +265,21 @@ final class MaasFixture implements ProviderFixture {
             run -> send(run, "GET", machine(run), "").contains("\"power_state\":\"on\"")));
   }
 
+  /** MAAS has neither load balancers nor volumes. The same user owns a machine and a name. */
+  @Override
+  public Planted plant(ProviderRun run) {
+    List<LedgerEntry> before = run.surroundings().simulator().ledger().live();
+    send(run, "POST", "machines/?op=allocate", "pool=default");
+    send(run, "POST", "dnsresources/", "fqdn=unrelated.maas&ip_addresses=10.99.0.2");
+    List<String> planted =
+        run.surroundings().simulator().ledger().live().stream()
+            .filter(entry -> !before.contains(entry))
+            .map(LedgerEntry::id)
+            .toList();
+    assertThat(planted).hasSize(2);
+    return new Planted(List.of(), List.of(), planted);
+  }
+
   private static String name(ProviderRun run) {
     return "dnsresources/" + run.clusterParts().get(PartKinds.KEY_DNS_NAME).id() + "/";
   }

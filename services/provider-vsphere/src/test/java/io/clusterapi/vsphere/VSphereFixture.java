@@ -356,6 +356,11 @@ class VSphereFixture implements ProviderFixture {
             run -> run.surroundings().simulator().machines().isRunning(host(run))));
   }
 
+  @Override
+  public Planted plant(ProviderRun run) {
+    return new WorkloadResources(run).plant(host(run));
+  }
+
   private static String host(ProviderRun run) {
     return run.surroundings().simulator().ledger().live().stream()
         .filter(entry -> entry.type().equals("virtual-machine"))

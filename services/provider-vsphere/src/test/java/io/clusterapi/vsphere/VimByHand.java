@@ -77,6 +77,27 @@ final class VimByHand {
     return property(moref, "config.uuid").replaceAll("(?s).*<val[^>]*>([^<]+)<.*", "$1");
   }
 
+  /** Creates a first class disk. */
+  void createDisk(String name, String datastore) {
+    call(
+        "CreateDisk_Task",
+        "VcenterVStorageObjectManager",
+        "VStorageObjectManager",
+        ("<spec><name>%s</name><keepAfterDeleteVm>true</keepAfterDeleteVm><backingSpec>"
+                + "<datastore type=\"Datastore\">%s</datastore></backingSpec>"
+                + "<capacityInMB>1024</capacityInMB></spec>")
+            .formatted(name, datastore));
+  }
+
+  void attachDisk(String moref, String id, String datastore) {
+    call(
+        "AttachDisk_Task",
+        "VirtualMachine",
+        moref,
+        "<diskId><id>%s</id></diskId><datastore type=\"Datastore\">%s</datastore>"
+            .formatted(id, datastore));
+  }
+
   private static String option(String key, String value) {
     return ("<extraConfig><key>%s</key><value xmlns:xsi=\"http://www.w3.org/2001/XMLSchema-instance\""
             + " xsi:type=\"xsd:string\">%s</value></extraConfig>")

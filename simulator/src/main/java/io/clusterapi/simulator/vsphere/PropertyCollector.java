@@ -230,7 +230,11 @@ final class PropertyCollector {
             "val",
             "ArrayOfVirtualDevice",
             List.of(
-                disk(2000, Inventory.TEMPLATE_DISK_KB, item.name(), "datastore-31"),
+                disk(
+                    2000,
+                    Inventory.TEMPLATE_DISK_KB,
+                    fileOf(2000, item.name(), "datastore-31"),
+                    "datastore-31"),
                 card(Reconfiguration.templateCard()))));
     return values;
   }
@@ -291,12 +295,11 @@ final class PropertyCollector {
     List<Element> devices = new ArrayList<>();
     List<Element> guest = new ArrayList<>();
     for (JsonNode disk : vm.shown().path("disks")) {
+      int key = disk.path("key").asInt();
+      String datastore = vm.text("datastore");
+      String file = disk.path("file").asText(fileOf(key, vm.text("name"), datastore));
       devices.add(
-          disk(
-              disk.path("key").asInt(),
-              disk.path("capacityInKB").asLong(),
-              vm.text("name"),
-              vm.text("datastore")));
+          Volumes.identify(disk(key, disk.path("capacityInKB").asLong(), file, datastore), disk));
     }
     for (JsonNode nic : vm.shown().path("nics")) {
       devices.add(card(nic));
@@ -320,13 +323,15 @@ final class PropertyCollector {
   }
 
   /**
-   * A disk.
-   *
    * @param owner name of the virtual machine, which is that of the folder of its files
    */
-  private Element disk(int key, long capacity, String owner, String datastore) {
+  private String fileOf(int key, String owner, String datastore) {
+    String file = key == 2000 ? owner : owner + "_" + (key - 2000);
+    return "[%s] %s/%s.vmdk".formatted(nameOf(datastore), owner, file);
+  }
+
+  private Element disk(int key, long capacity, String file, String datastore) {
     int number = key - 2000;
-    String file = number == 0 ? owner : owner + "_" + number;
     return Element.of(
         "VirtualDevice",
         "VirtualDisk",
@@ -340,8 +345,7 @@ final class PropertyCollector {
                 "backing",
                 "VirtualDiskFlatVer2BackingInfo",
                 List.of(
-                    Element.text(
-                        "fileName", "[%s] %s/%s.vmdk".formatted(nameOf(datastore), owner, file)),
+                    Element.text("fileName", file),
                     Element.reference("datastore", "Datastore", datastore),
                     Element.text("diskMode", "persistent"),
                     Element.text("thinProvisioned", "true"))),

@@ -48,6 +48,7 @@ public final class VSphereCloud implements SimulatedCloud, CloudApi {
             new Clones(inventory, tasks, faults, settings),
             virtualMachines,
             groups,
+            new Volumes(inventory, tasks, settings.taskDelay()),
             tasks);
     soap = new SoapApi(world, faults, scheduler, sessions, actions);
     policies = new PolicyApi(world, faults, sessions, inventory);

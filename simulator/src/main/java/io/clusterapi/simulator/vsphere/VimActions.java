@@ -31,6 +31,7 @@ final class VimActions {
       Clones clones,
       VirtualMachines machines,
       DrsGroups groups,
+      Volumes volumes,
       Tasks tasks) {
     this.inventory = inventory;
     reads.put("FindByInventoryPath", (view, self, call) -> byPath(view, call.at("inventoryPath")));
@@ -51,6 +52,8 @@ final class VimActions {
         (change, self, call) -> task(machines.upgrade(change, self, call.at("version"))));
     writes.put("PowerOnVM_Task", (change, self, call) -> task(machines.powerOn(change, self)));
     writes.put("PowerOffVM_Task", (change, self, call) -> task(machines.powerOff(change, self)));
+    writes.put("CreateDisk_Task", (change, self, call) -> task(volumes.create(change, call)));
+    writes.put("AttachDisk_Task", (change, self, call) -> task(volumes.attach(change, self, call)));
     writes.put("Destroy_Task", (change, self, call) -> task(machines.destroy(change, self)));
     writes.put(
         "ReconfigureComputeResource_Task",

@@ -206,6 +206,7 @@ final class VirtualMachines {
             throw VimFault.powerState("poweredOff", "poweredOn");
           }
           later.delete(vm.key());
+          Volumes.release(later, vm);
           DrsGroups.left(later, vm.id());
           Records.deleted(later, vm);
           later.afterCommit(() -> machines.destroy(vm));
