@@ -93,7 +93,7 @@ class CompleteClassTest {
 
     stack.api().apply(describeSibling(second, values, cloud, first.name()));
     new ClassCluster(stack, second).awaitSettled(1, 2);
-    stack.api().delete(TestCluster.CORE, "Cluster", namespace, first.name());
+    first.delete();
     first.awaitGone();
     Commands.clusterctl(
         stack.local().kubeconfig(),
@@ -112,7 +112,7 @@ class CompleteClassTest {
         .extracting(release -> release.at("/status/status").asText())
         .hasSize(charts)
         .containsOnly("deployed");
-    stack.api().delete(TestCluster.CORE, "Cluster", namespace, second.name());
+    second.delete();
     second.awaitGone();
     file.delete(stack.api(), Settings.patience(), line -> {});
     for (TestCluster cluster : List.of(first, second)) {

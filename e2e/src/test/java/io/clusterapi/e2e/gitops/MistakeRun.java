@@ -233,7 +233,7 @@ final class MistakeRun {
 
   private void pruneAll() throws Exception {
     protect(false);
-
+    cluster.previewDeletion();
     await(
         "the final prune",
         () -> {
@@ -242,6 +242,7 @@ final class MistakeRun {
               ? List.of()
               : List.of("it is unfinished " + rejected);
         });
+    cluster.awaitGone();
     if (plan.shared()) {
       runNeighbor(1);
       neighborFlux.reconcile(neighbor.render(1, false));
