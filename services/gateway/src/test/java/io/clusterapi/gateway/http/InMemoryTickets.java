@@ -27,6 +27,12 @@ final class InMemoryTickets {
     rows.put(id, new Row(holder, value));
   }
 
+  /** Returns an action that takes the table back to its present state. */
+  synchronized Runnable takeSnapshot() {
+    Map<String, Row> snapshot = Map.copyOf(rows);
+    return () -> snapshot.forEach((id, row) -> store(id, row.holder(), row.value()));
+  }
+
   synchronized Future<ObjectNode> call(String name, ObjectNode request) {
     String action = request.path("action").asText();
     boolean released = name.equals("tickets") && List.of("put", "find", "take").contains(action);

@@ -181,6 +181,19 @@ class SessionRenewalTest extends TwoGateways {
   }
 
   @Test
+  void aSessionWhoseRowWentBackIsDecidedByTheIssuerAndDoesNotHang() {
+    Runnable restore = table.takeSnapshot();
+    clock.advance(FIVE_MINUTES);
+    assertThat(statusAt(first)).isEqualTo(200);
+
+    restore.run();
+    clock.advance(FIVE_MINUTES);
+
+    assertThat(statusAt(first)).isEqualTo(401);
+    assertThat(issuer.reusedRefreshTokens.getAndSet(0)).isOne();
+  }
+
+  @Test
   void aRenewalNeverChangesTheUser() {
     issuer.behavior.claims = claims -> claims.setSubject("another");
     clock.advance(FIVE_MINUTES);

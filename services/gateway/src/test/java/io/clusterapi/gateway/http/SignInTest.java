@@ -245,8 +245,11 @@ class SignInTest extends TwoGateways {
   void withoutAClientOfItsOwnTheCommandLineUsesTheWebUisAndItsSecret() {
     JsonNode flow = first.send("POST", "/auth/login/start", null, "{\"port\":8000}").body();
     String code =
-        issuer.authorize(flow.path("url").asText(), Map.of()).replaceFirst(".*code=([^&]*).*", "$1");
-    String finish = "{\"flow\":%s,\"port\":8000,\"code\":\"%s\"}".formatted(flow.path("flow"), code);
+        issuer
+            .authorize(flow.path("url").asText(), Map.of())
+            .replaceFirst(".*code=([^&]*).*", "$1");
+    String finish =
+        "{\"flow\":%s,\"port\":8000,\"code\":\"%s\"}".formatted(flow.path("flow"), code);
     issuer.behavior.givesRefreshTokens = true;
 
     assertThat(second.send("POST", "/auth/login/finish", null, finish).code()).isEqualTo(201);

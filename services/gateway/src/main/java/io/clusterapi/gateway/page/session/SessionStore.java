@@ -157,7 +157,7 @@ final class SessionStore {
     if (other == null) {
       Future.succeededFuture()
           .compose(now -> renewer.orElseThrow().renew(secret, row))
-          .map(current -> remember(secret, current))
+          .map(current -> rememberOutcome(secret, current))
           .andThen(done -> renewing.remove(key))
           .onComplete(own::complete, own::completeExceptionally);
     }
@@ -183,6 +183,14 @@ final class SessionStore {
         ? read
         : read.timeout(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)
             .otherwise(outage -> remember(secret, known.row()));
+  }
+
+  /** The row after a renewal overrides the cache, also if the database has gone back in time. */
+  private Optional<Row> rememberOutcome(Secret secret, Optional<Row> row) {
+    synchronized (cached) {
+      cached.computeIfPresent(keyOf(secret), (key, known) -> known.row().isEmpty() ? known : null);
+      return remember(secret, row);
+    }
   }
 
   /** A look-up that answers late revives neither an ended session nor former groups. */
