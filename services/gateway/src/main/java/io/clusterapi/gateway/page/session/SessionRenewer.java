@@ -1,5 +1,6 @@
 package io.clusterapi.gateway.page.session;
 
+import io.clusterapi.failure.ProductFault;
 import io.clusterapi.gateway.access.Authentication;
 import io.clusterapi.gateway.access.User;
 import io.clusterapi.gateway.page.session.IssuerGrants.Denied;
@@ -85,7 +86,8 @@ record SessionRenewer(
                     "a session cannot be renewed: the issuer answered %s. Check %s",
                     denied.code(), client.settings());
               } else if (!(failure instanceof ApiFailure)) {
-                LOG.warnf("a session cannot be renewed: %s", failure.getClass().getName());
+                // Not the failure itself, whose message may quote a token.
+                LOG.warnf("a session cannot be renewed (fault ID %s)", ProductFault.id(failure));
               }
               return postpone(ticket);
             });
