@@ -276,7 +276,7 @@ final class MaasFixture implements ProviderFixture {
             .filter(entry -> !before.contains(entry))
             .map(LedgerEntry::id)
             .toList();
-    assertThat(planted).hasSize(2);
+    assertThat(planted).as("a machine, a name and its address").hasSize(3);
     return new Planted(List.of(), List.of(), planted);
   }
 
