@@ -12,7 +12,6 @@ All services:
   capi.log.level: 'Log level: `DEBUG`, `INFO`, `WARN` or `ERROR`.'
 Kafka:
   capi.kafka.partitions: Number of partitions of the topics that a service creates. Do not change it later, because that breaks the ordering of a cluster's records.
-  capi.kafka.prefix: Text before every topic, consumer group and transactional ID, such as `staging.`. Management planes with different prefixes can share one Kafka. A change is a [move to another Kafka](../guide/kafka-recovery.md#move-to-another-kafka).
   capi.kafka.replication: Replication factor of the topics that a service creates, or -1 for the broker's default. If you set a factor, a service does not start while a state topic has fewer replicas.
 PostgreSQL:
   capi.postgres.pool-size: Maximum number of database connections per process.

@@ -23,7 +23,7 @@ public final class SettingsInCode {
       "(\"[^\"]+\"|\\d[\\d_]*|true|false|(?:\\w+\\.)?[A-Z][A-Z_]+)(?=\\s*[,);])";
   private static final Pattern INJECTED =
       Pattern.compile(
-          "@ConfigProperty\\(\\s*name = (\"capi\\.[^\"]+\"|[A-Z_]+)"
+          "@ConfigProperty\\(\\s*name = (\"capi\\.[^\"]+\"|(?:\\w+\\.)?[A-Z_]+)"
               + "(?:,\\s*defaultValue = (?:\"\" \\+ )?"
               + VALUE
               + ")?");
@@ -46,8 +46,9 @@ public final class SettingsInCode {
 
   private static final Pattern NAMED =
       Pattern.compile(
-          "(?:static final String \\w+ = (?=\"capi\\.(?:simulator|mirror|extensions|local|external)[.-])"
-              + "|keys\\.put\\()\"(capi\\.[a-z.-]*[a-z])\"");
+          "(?:static final String \\w+ = (?=\"capi\\.(?:simulator|mirror|extensions|local|external|data)[.-]"
+              + "|\"capi\\.kafka\\.prefix\")"
+              + "|(?:keys\\.put|set\\.apply|\\.getOptionalValue)\\()\"(capi\\.[a-z.-]*[a-z])\"");
 
   private final String module;
   private final List<Path> files;
@@ -76,7 +77,7 @@ public final class SettingsInCode {
       find(PROPERTY, Manual.text(file), match -> add(match.group(1), match.group(2)));
     } else if (name.endsWith(".java")) {
       String text = Manual.text(file);
-      if (text.contains("\"capi.")) {
+      if (text.contains("\"capi.") || text.contains("@ConfigProperty")) {
         collectInJava(text);
         collectComputedKeys(name);
       }
