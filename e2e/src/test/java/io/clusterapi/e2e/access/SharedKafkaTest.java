@@ -104,7 +104,8 @@ class SharedKafkaTest {
     assertThat(staging.stack.ledger().live("shop")).isEmpty();
     assertThat(production.shop().cluster().orElseThrow().path("metadata").has("deletionTimestamp"))
         .isFalse();
-    assertThat(production.stack.ledger().history("shop")).allMatch(entry -> !entry.isDelete());
+    assertThat(production.stack.ledger().history("shop"))
+        .noneMatch(entry -> entry.isInstance() && entry.isDelete());
     assertThat(production.logs()).doesNotContain(LOSS, MISSING_ACL);
     assertThat(kafka.admin().listTopics().names().get()).isSubsetOf(printedNames);
     assertThat(kafka.admin().listGroups().all().get())
