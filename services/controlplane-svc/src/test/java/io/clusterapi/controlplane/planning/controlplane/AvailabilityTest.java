@@ -188,7 +188,10 @@ class AvailabilityTest {
     cluster.table.see(
         "Cluster", "c1", WorkloadObserved.newBuilder(link).setConnected(false).build());
     cluster.table.settle();
-    assertThat(message(cluster, "Available")).contains("clusterctl snapshot restore c1 -n default");
+    // A fenced management plane sees the same, so only the diagnosis may advise a restore.
+    assertThat(message(cluster, "Available"))
+        .contains("and etcd with them", "clusterctl describe cluster c1 -n default")
+        .doesNotContain("restore");
   }
 
   private static FakeCluster running(int replicas) {
