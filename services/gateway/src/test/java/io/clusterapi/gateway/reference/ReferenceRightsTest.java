@@ -70,7 +70,7 @@ class ReferenceRightsTest {
               ".*/extraEnvs/0/valueFrom/.*",
               ".*/status/nodeRefs?",
               "Helm(Chart|Release)Proxy /spec/namespace",
-              "AWSManagedControlPlane(Template)? .*/(env/0/valueFrom/.*|accessScope/namespaces|encryptionConfig/resources|oidcIdentityProviderConfig)",
+              "AWSManagedControlPlane(Template)? .*/(env/0/valueFrom/.*|accessScope/namespaces|encryptionConfig/resources|oidcIdentityProviderConfig|podIdentityAssociations)",
               "AWSFargateProfile /spec/selectors/0/namespace",
               "MachineDrainRule .*/namespaceSelector",
               // Only a user with rights in all namespaces writes this kind.
