@@ -315,6 +315,12 @@ public final class Simulator implements AutoCloseable {
     }
     boots.shutdownNow();
     try {
+      // An interrupted boot may still write its machine's file.
+      boots.awaitTermination(2, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    try {
       if (kubeadm instanceof AutoCloseable closeable) {
         closeable.close();
       }
