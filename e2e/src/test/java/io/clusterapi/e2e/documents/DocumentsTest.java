@@ -39,10 +39,15 @@ class DocumentsTest {
     return all;
   }
 
-  /** The pages of docs/reference are generated from the code. */
   static List<Path> handWritten() throws IOException {
-    Path generated = ROOT.resolve("docs/reference");
-    return documents().stream().filter(page -> !page.startsWith(generated)).toList();
+    return documents().stream().filter(page -> !Manual.isGenerated(page)).toList();
+  }
+
+  static List<String> releasedAddresses() {
+    return text(ROOT.resolve("e2e/src/test/resources/documents/released-addresses.txt"))
+        .lines()
+        .filter(line -> !line.startsWith("#"))
+        .toList();
   }
 
   static List<Path> decisions() throws IOException {
@@ -57,17 +62,24 @@ class DocumentsTest {
     Matcher link = LINK.matcher(text(document));
     while (link.find()) {
       String target = link.group(1);
-      if (target.startsWith("https://")) {
-        continue;
+      if (!target.startsWith("https://")) {
+        assertExists(document, target, ROOT.relativize(document) + " links to " + target);
       }
-      String[] parts = target.split("#", 2);
-      Path file = parts[0].isEmpty() ? document : document.resolveSibling(parts[0]).normalize();
-      assertThat(file).as("%s links to %s", ROOT.relativize(document), target).exists();
-      if (parts.length == 2) {
-        assertThat(anchors(file))
-            .as("%s links to %s", ROOT.relativize(document), target)
-            .contains(parts[1]);
-      }
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("releasedAddresses")
+  void everyAddressThatAReleaseNamesStillWorks(String address) {
+    assertExists(ROOT.resolve("docs/README.md"), address, "a release names docs/" + address);
+  }
+
+  private static void assertExists(Path document, String target, String description) {
+    String[] parts = target.split("#", 2);
+    Path file = parts[0].isEmpty() ? document : document.resolveSibling(parts[0]).normalize();
+    assertThat(file).as(description).exists();
+    if (parts.length == 2) {
+      assertThat(anchors(file)).as(description).contains(parts[1]);
     }
   }
 

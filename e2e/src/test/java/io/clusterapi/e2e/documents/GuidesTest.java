@@ -3,13 +3,11 @@ package io.clusterapi.e2e.documents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -24,10 +22,12 @@ class GuidesTest {
       Pattern.compile("(?m)^ *clusterctl ([^#|>&$`\\n]*)[^`\\n]*$");
   private static final CommandSpec PROGRAM = CommandsPage.program();
 
+  /** The guides, and the reference pages that are written by hand. */
   static List<Path> guides() throws IOException {
-    try (Stream<Path> files = Files.list(Manual.ROOT.resolve("docs/guide"))) {
-      return files.filter(file -> file.toString().endsWith(".md")).sorted().toList();
-    }
+    return DocumentsTest.handWritten().stream()
+        .filter(
+            page -> page.getParent().endsWith("guide") || page.getParent().endsWith("reference"))
+        .toList();
   }
 
   @ParameterizedTest
@@ -63,7 +63,7 @@ class GuidesTest {
     String index = Manual.text(Manual.ROOT.resolve("docs/README.md"));
 
     assertThat(guides())
-        .filteredOn(guide -> !index.contains("(guide/" + guide.getFileName()))
+        .filteredOn(guide -> !index.contains("(" + Manual.ROOT.resolve("docs").relativize(guide)))
         .as("guides without a link in docs/README.md")
         .isEmpty();
   }

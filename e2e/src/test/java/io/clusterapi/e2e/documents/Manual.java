@@ -7,10 +7,15 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Set;
 
 /** Reads the files that the manual consists of, or is made from, and writes Markdown. */
 public final class Manual {
   public static final Path ROOT = Path.of(System.getProperty("capi.root", "..")).toAbsolutePath();
+
+  /** The other pages of docs/reference are written by hand. */
+  private static final Set<String> GENERATED =
+      Set.of("kinds.md", "clusterctl.md", "settings.md", "reasons.md", "pinned.md");
 
   private static final YAMLMapper YAML = new YAMLMapper();
 
@@ -30,6 +35,11 @@ public final class Manual {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  static boolean isGenerated(Path page) {
+    return page.getParent().endsWith("reference")
+        && GENERATED.contains(page.getFileName().toString());
   }
 
   /** The anchor that is made of a heading where the documents are shown. */

@@ -8,11 +8,10 @@ import io.clusterapi.local.settings.SettingCatalog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The pages of docs/reference are those that the code gives. */
+/** The generated pages of docs/reference are those that the code gives. */
 class ReferenceTest {
   private static final Path FOLDER = Manual.ROOT.resolve("docs/reference");
 
@@ -47,15 +46,6 @@ class ReferenceTest {
   @Test
   void thePageOfPinnedFactsIsThatOfTheTable() throws IOException {
     check("pinned.md", PinnedPage.render());
-  }
-
-  /** The rules for hand-written pages skip this folder. */
-  @Test
-  void theFolderHoldsNoHandWrittenPage() throws IOException {
-    try (Stream<Path> files = Files.list(FOLDER)) {
-      assertThat(files.map(file -> file.getFileName().toString()))
-          .isSubsetOf("kinds.md", "clusterctl.md", "settings.md", "reasons.md", "pinned.md");
-    }
   }
 
   @Test
@@ -110,6 +100,7 @@ class ReferenceTest {
 
   private static void check(String name, String wanted) throws IOException {
     Path file = FOLDER.resolve(name);
+    assertThat(Manual.isGenerated(file)).as("Manual lists %s as generated", name).isTrue();
     if (Boolean.getBoolean("golden.write")) {
       Files.writeString(file, wanted);
     }
