@@ -26,7 +26,7 @@ enum FieldsPage {
 
   /** The listed path: the field itself, or a section that contains it. */
   Optional<String> find(String kind, String field) throws IOException {
-    return Files.readAllLines(Settings.root().resolve("docs/guide/fields.md")).stream()
+    return Files.readAllLines(Settings.root().resolve("docs/reference/fields.md")).stream()
         .dropWhile(line -> !line.equals(heading))
         .skip(1)
         .takeWhile(line -> !line.startsWith("#"))

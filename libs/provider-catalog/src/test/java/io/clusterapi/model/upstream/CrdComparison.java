@@ -51,7 +51,7 @@ public final class CrdComparison {
     Map<String, JsonNode> ours = read(root.resolve("deploy/kubernetes/crds"));
     CrdComparison comparison =
         new CrdComparison(
-            new DocumentedLimits(Files.readString(root.resolve("docs/guide/fields.md"))));
+            new DocumentedLimits(Files.readString(root.resolve("docs/reference/fields.md"))));
     read(upstream).forEach((name, theirs) -> comparison.compareKind(theirs, ours.get(name)));
     return comparison.gaps;
   }

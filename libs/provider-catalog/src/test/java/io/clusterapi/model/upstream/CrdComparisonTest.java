@@ -28,7 +28,7 @@ class CrdComparisonTest {
   @BeforeEach
   void describeOurSide() throws IOException {
     write(
-        "docs/guide/fields.md",
+        "docs/reference/fields.md",
         """
         ### Edits
         | `Disk spec.size` | is reported |

@@ -33,8 +33,8 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 
 /**
  * Every field that a user can declare works, is refused, or is listed in {@code
- * docs/guide/fields.md} with the reason why it has no effect. The refusals on that page are those
- * of the provider.
+ * docs/reference/fields.md} with the reason why it has no effect. The refusals on that page are
+ * those of the provider.
  */
 @TestInstance(Lifecycle.PER_CLASS)
 public abstract class FieldsContract {

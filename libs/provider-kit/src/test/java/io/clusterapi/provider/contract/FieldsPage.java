@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /** The tables of unsupported fields in the guide. */
 final class FieldsPage {
-  private static final String PAGE = "docs/guide/fields.md";
+  private static final String PAGE = "docs/reference/fields.md";
 
   private FieldsPage() {}
 
