@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Templates, patches and variables against Go: src/test/oracle/main.go has computed each result
  * with the libraries that upstream uses. A model wrote the inputs. The value {@code here} of a case
- * is model-labelled: it marks a difference that docs/guide/topology.md describes.
+ * is model-labelled: it marks a difference that docs/reference/clusterclass.md describes.
  */
 class OracleTest {
   private static final JsonNode REFUSED = NullNode.getInstance();
