@@ -7,7 +7,7 @@ Local stack:
   capi.local.<part>.port: Port of one component, such as `gateway` or `kafka`.
   capi.local.secure:
     default: '`false`; always `true` on an installation'
-    meaning: Whether the embedded broker, the metrics and the simulator [require credentials](../guide/external-access.md#listeners).
+    meaning: Whether the embedded broker, the metrics and the simulator [require credentials](installation.md#listeners).
   capi.local.kafka.external-address: '`HOST:PORT` at which [topic users](../guide/topic-users.md) on other hosts reach the embedded broker, with TLS.'
   capi.local.kafka.flush-each-write:
     default: '`false`; `true` on an installation'
@@ -21,7 +21,7 @@ Local stack:
   capi.external-ca-file: PEM file with the CA of your own certificate or your proxy's, for kubeconfigs and client settings.
   capi.local.server-address: The IP address or DNS name at which an installation's [other servers](../guide/high-availability.md) reach this one.
   capi.local.start-timeout: Seconds that a starting process may be idle before its start fails. A busy process gets ten times as long.
-  capi.local.heap: Maximum heap of each service, in MB. The default is enough for about 300 small clusters. An installation [computes its default](../guide/installation.md#memory).
+  capi.local.heap: Maximum heap of each service, in MB. The default is enough for about 300 small clusters. An installation [computes its default](installation.md#memory).
   capi.local.kafka.heap: Maximum heap of the embedded broker, in MB. An installation computes its default.
   capi.local.compiler: 'The highest tier of the JIT compiler: `c1` starts faster and needs less memory, `c2` optimizes hot code.'
   capi.local.cloud: '`sim` or `real`: the default of `--cloud` for `up` and `install`.'

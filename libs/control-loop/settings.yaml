@@ -4,7 +4,7 @@ All services:
   capi.http.port: Port to listen on.
   capi.http.advertised-host:
     default: '`capi.http.host`; where that is `0.0.0.0`, the machine''s address'
-    meaning: Address at which [other replicas of the service](../guide/operations.md#several-processes-of-a-service) reach this one. On Kubernetes, use the Pod's IP address.
+    meaning: Address at which [other replicas of the service](operations.md#several-processes-of-a-service) reach this one. On Kubernetes, use the Pod's IP address.
   capi.installation.server-address: The server's address in `capi server list`. The service exits if that server is removed. An installation with several servers sets it.
   capi.http.shutdown-delay: How long a process keeps serving after SIGTERM while reporting that it is not ready. This gives a Kubernetes Service time to stop routing requests to it.
   capi.tracing.endpoint: URL of an OTLP/HTTP collector, such as `http://collector:4318`. Requires a [build with tracing](../guide/operations.md#traces).

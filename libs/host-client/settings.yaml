@@ -1,6 +1,6 @@
 # The meaning of this module's settings, for docs/reference/settings.md: see CONTRIBUTING.md.
 Gateway:
-  capi.host.enabled: Whether a host cluster's API server [forwards requests to the gateway](../guide/api.md#access-through-a-host-cluster). bridge-svc requires `true`.
+  capi.host.enabled: Whether a host cluster's API server [forwards requests to the gateway](kubernetes.md#access-through-a-host-cluster). bridge-svc requires `true`.
   capi.host.url:
     default: from the Pod's cluster
     meaning: URL of the host cluster's API server.

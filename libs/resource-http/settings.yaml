@@ -5,7 +5,7 @@ All services:
     default: none, required
     meaning: File with the token that the services use to authenticate to each other, at least 16 characters long. It contains [several tokens](../guide/plane-keys.md#the-internal-token) during a rotation. Anyone who has the token can impersonate any user.
   capi.monitoring.token-file: File with the bearer tokens for [metrics and health details](../guide/external-access.md#prometheus), one on each line. Without it, they need no credentials. An installation sets it.
-  capi.internal.tls.certificate: PEM file with the certificate for [mutual TLS between the services](../guide/configuration.md#tls-between-services).
+  capi.internal.tls.certificate: PEM file with the certificate for [mutual TLS between the services](operations.md#tls-between-services).
   capi.internal.tls.key: PEM file with the unencrypted private key for `capi.internal.tls.certificate`.
   capi.internal.tls.ca: PEM file with the CA certificate for TLS between the services.
   capi.services.<owner>.url: 'URL of a service: `http://HOST:PORT`, or `https://HOST:PORT` with TLS. Separate the URLs of replicas with commas. `<owner>` is `cluster`, `machine`, `controlplane` or a provider''s name. The gateway serves only the kinds of services whose URL it has. The three core services need all URLs, and providers need those of the core services. A provider that has only the URL of `controlplane` retains every deleted template.'

@@ -15,10 +15,10 @@ Gateway:
     default: none, required without a host cluster
     meaning: PEM file with the CA for client certificate authentication. A certificate's common name is the username, and its organizations are the groups.
   capi.gateway.tokens-file: 'File with static bearer tokens, one per line: `token,user,uid,"group1,group2"`.'
-  capi.gateway.roles-file: File with the [authorization rules](../guide/api.md#authentication-and-authorization). Without it, users outside `capi:admins` have only the permissions that RoleBindings grant.
+  capi.gateway.roles-file: File with the [authorization rules](authentication.md#the-roles-file). Without it, users outside `capi:admins` have only the permissions that RoleBindings grant.
   capi.gateway.readiness-includes-services: Whether the gateway is ready only while all its services are. An installation with several servers sets it.
   capi.gateway.shutdown-timeout: How long the gateway waits for open requests after `capi.http.shutdown-delay`; the Kubernetes manifests set it.
-  capi.gateway.check-references: Whether a user who writes an object needs permission to read the Secrets and ConfigMaps that it [references](../guide/api.md#references).
+  capi.gateway.check-references: Whether a user who writes an object needs permission to read the Secrets and ConfigMaps that it [references](authentication.md#references).
   capi.oidc.issuer: OpenID Connect (OIDC) issuer whose ID tokens are accepted as bearer tokens, in addition to the static tokens.
   capi.oidc.client-id:
     default: none, required with an issuer

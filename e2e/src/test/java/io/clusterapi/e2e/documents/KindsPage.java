@@ -35,7 +35,7 @@ final class KindsPage {
             # Our own kinds
 
             Generated from the CRDs of the group `%s`. All other kinds are upstream's: \
-            `kubectl explain KIND` shows their fields, and [API](../guide/api.md) has the differences.
+            `kubectl explain KIND` shows their fields, and [API](api.md) has the differences.
             A required field of an optional object is needed only when you set that object.
 
             """

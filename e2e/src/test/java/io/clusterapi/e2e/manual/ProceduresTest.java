@@ -152,7 +152,7 @@ class ProceduresTest {
   @Test
   void anotherPlaneTakesOverFromABackupAndHoldsTheClusterThatDiffers() throws Exception {
     List<String> controlPlane = names(demo.controlPlaneMachines());
-    reader.follow("backup.md", "Take a backup");
+    reader.follow("scheduled-backups.md", "Take a backup");
     demo.scaleWorkers(0);
     demo.await("no worker", () -> demo.workerMachines().isEmpty());
     reader.type("./capi down");

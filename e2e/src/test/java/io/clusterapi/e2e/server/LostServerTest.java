@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows "Restore a server" in installation.md. Then the lost server boots again. */
+/** Follows "Restore a server" in disaster-recovery.md. Then the lost server boots again. */
 @Tag("real")
 @Tag("long")
 class LostServerTest {
@@ -169,7 +169,7 @@ class LostServerTest {
   }
 
   private void restore() throws Exception {
-    var steps = Page.read("installation.md").steps("Restore a server");
+    var steps = Page.read("disaster-recovery.md").steps("Restore a server");
     assertThat(steps.stream().flatMap(step -> step.commands().stream())).hasSize(2);
     try (Reader reader = successor.admin().reader()) {
       reader.follow(steps);

@@ -98,7 +98,7 @@ class ReferenceRightsTest {
       """
       this field may be a reference. If it names a Secret or ConfigMap that a service reads, \
       enter it in UsedSecrets (core kinds) or in usedSecrets() of the provider's descriptor, \
-      and in the table "References" of docs/guide/api.md. Otherwise enter it with the reason in \
+      and in the table "References" of docs/reference/authentication.md. Otherwise enter it with the reason in \
       OTHER_REFERENCES or NO_REFERENCES of this test\
       """;
 
@@ -172,9 +172,9 @@ class ReferenceRightsTest {
 
   @Test
   void theManualHasEveryReference() throws IOException {
-    String page = Files.readString(Path.of("../../docs/guide/api.md"));
+    String page = Files.readString(Path.of("../../docs/reference/authentication.md"));
     List<String> rows =
-        page.substring(page.indexOf("### References"))
+        page.substring(page.indexOf("## References"))
             .lines()
             .dropWhile(line -> !line.startsWith("|"))
             .takeWhile(line -> line.startsWith("|"))
@@ -182,7 +182,8 @@ class ReferenceRightsTest {
 
     assertThat(
             references.stream().filter(field -> rows.stream().noneMatch(row -> names(row, field))))
-        .as("fields whose kind and name are in no row of \"References\" in docs/guide/api.md")
+        .as(
+            "fields whose kind and name are in no row of \"References\" in docs/reference/authentication.md")
         .isEmpty();
   }
 
