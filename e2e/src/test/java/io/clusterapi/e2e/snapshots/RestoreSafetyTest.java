@@ -100,7 +100,9 @@ class RestoreSafetyTest {
                   assertThat(
                           Conditions.message(
                               Conditions.read(cluster.cluster().orElseThrow()), "Available"))
-                      .contains("clusterctl snapshot restore lost -n default"));
+                      .contains("clusterctl describe cluster lost -n default"));
+      assertThat(Commands.clusterctl(stack.local().kubeconfig(), 0, "describe cluster lost"))
+          .contains("clusterctl snapshot restore lost -n default");
     }
 
     // The restore waits for so long that the pauses of the link to the cluster have grown.
