@@ -4,6 +4,9 @@ import io.clusterapi.model.operations.CertificateEnds;
 import io.clusterapi.model.operations.CredentialRotation;
 import io.clusterapi.model.operations.EtcdRestore;
 import io.clusterapi.model.operations.EtcdSnapshotSchedule;
+import io.clusterapi.model.rollout.BootedImage;
+import io.clusterapi.model.rollout.ImagePin;
+import io.clusterapi.model.rollout.ImageReport;
 import io.clusterapi.model.rollout.RolloutAnnotations;
 import io.clusterapi.model.rollout.StageMember;
 import io.clusterapi.model.runtime.InPlaceMarks;
@@ -21,6 +24,9 @@ public final class PlannerAnnotations {
           RolloutAnnotations.ROTATION,
           RolloutAnnotations.ROTATION_AT_WORK,
           StageMember.ANNOTATION,
+          ImagePin.ANNOTATION,
+          ImageReport.ANNOTATION,
+          BootedImage.ANNOTATION,
           NotCreated.ANNOTATION,
           InPlaceMarks.UPDATER,
           EtcdRestore.SNAPSHOT_TIME,
