@@ -1,6 +1,7 @@
 package io.clusterapi.planning;
 
 import static io.clusterapi.planning.Obstacle.Deleting;
+import static io.clusterapi.planning.Obstacle.NoClearance;
 import static io.clusterapi.planning.Obstacle.NoPermit;
 import static io.clusterapi.planning.Obstacle.Paused;
 import static io.clusterapi.planning.Obstacle.Restoring;
@@ -19,7 +20,7 @@ public final class Arbiter {
       case Deletion -> EnumSet.of(Paused);
       case Restore -> EnumSet.of(Paused, Deleting);
       case Repair -> EnumSet.of(Paused, Deleting, Restoring);
-      case Rotation, Replacement -> EnumSet.of(Paused, Deleting, Restoring, NoPermit);
+      case Rotation, Replacement -> EnumSet.of(Paused, Deleting, Restoring, NoPermit, NoClearance);
       case Upgrade -> EnumSet.allOf(Obstacle.class);
     };
   }

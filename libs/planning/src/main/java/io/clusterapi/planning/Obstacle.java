@@ -12,6 +12,8 @@ public enum Obstacle {
   Downgrade,
   /** A RolloutPolicy or a MaintenanceWindow has not admitted this change. */
   NoPermit,
+  /** The WorkloadChecks have not passed since the last replacement. */
+  NoClearance,
   /** The snapshot that a schedule wants before an upgrade is not Ready. */
   NoSnapshot
 }

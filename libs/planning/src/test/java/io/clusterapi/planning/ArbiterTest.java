@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class ArbiterTest {
   private static final Set<Obstacle> HOLDS =
-      EnumSet.of(Obstacle.Downgrade, Obstacle.NoPermit, Obstacle.NoSnapshot);
+      EnumSet.of(Obstacle.Downgrade, Obstacle.NoPermit, Obstacle.NoClearance, Obstacle.NoSnapshot);
 
   @Test
   void everyActivityGoesWithoutAnObstacleAndNoneDuringAPause() {

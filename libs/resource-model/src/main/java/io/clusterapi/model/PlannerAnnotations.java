@@ -1,5 +1,7 @@
 package io.clusterapi.model;
 
+import io.clusterapi.model.check.Checkpoint;
+import io.clusterapi.model.check.Clearance;
 import io.clusterapi.model.operations.CertificateEnds;
 import io.clusterapi.model.operations.CredentialRotation;
 import io.clusterapi.model.operations.EtcdRestore;
@@ -27,6 +29,8 @@ public final class PlannerAnnotations {
           ImagePin.ANNOTATION,
           ImageReport.ANNOTATION,
           BootedImage.ANNOTATION,
+          Checkpoint.ANNOTATION,
+          Clearance.ANNOTATION,
           NotCreated.ANNOTATION,
           InPlaceMarks.UPDATER,
           EtcdRestore.SNAPSHOT_TIME,

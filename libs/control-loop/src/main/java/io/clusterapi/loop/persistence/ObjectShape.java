@@ -30,6 +30,7 @@ public final class ObjectShape {
           "Ready",
           "Available",
           "WorkersAvailable",
+          "WorkloadsHealthy",
           "UpToDate",
           "NodeHealthy",
           "HealthCheckSucceeded",

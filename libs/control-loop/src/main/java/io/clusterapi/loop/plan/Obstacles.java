@@ -40,8 +40,8 @@ public record Obstacles(Set<Obstacle> present, PublishedFacts controlPlane) {
             case Paused -> Stream.of(actors).anyMatch(actor -> isPaused(actor, cluster));
             case Restoring -> facts.restore() != null;
             case Downgrade, NoSnapshot -> obstacle.name().equals(facts.heldBy());
-            // Each change has a permit of its own, which RolloutGate reads.
-            case NoPermit -> false;
+            // Each change has a permit and a clearance of its own, which RolloutGate reads.
+            case NoPermit, NoClearance -> false;
           };
       if (found) {
         present.add(obstacle);
@@ -86,6 +86,16 @@ public record Obstacles(Set<Obstacle> present, PublishedFacts controlPlane) {
     return Arbiter.findStop(activity, all);
   }
 
+  /** The same obstacles, for an actor that the WorkloadChecks may not have cleared. */
+  public Obstacles withClearance(boolean cleared) {
+    if (cleared) {
+      return this;
+    }
+    Set<Obstacle> all = EnumSet.copyOf(present);
+    all.add(Obstacle.NoClearance);
+    return new Obstacles(all, controlPlane);
+  }
+
   public boolean admit(Activity activity) {
     return Arbiter.findStop(activity, present).isEmpty();
   }
@@ -107,6 +117,7 @@ public record Obstacles(Set<Obstacle> present, PublishedFacts controlPlane) {
       case Restoring -> "the end of EtcdRestore " + controlPlane.restore();
       case Downgrade -> "a restore, since the control plane runs " + controlPlane.heldAt();
       case NoPermit -> "a permit";
+      case NoClearance -> "the WorkloadChecks before the next replacement";
       case NoSnapshot -> "the snapshot before the control plane's upgrade";
     };
   }

@@ -1,8 +1,10 @@
 package io.clusterapi.loop.plan;
 
 import io.clusterapi.events.ClusterDesired;
+import io.clusterapi.model.check.Clearance;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.rollout.ClusterRollout;
+import io.clusterapi.model.rollout.PendingChange;
 import io.clusterapi.model.rollout.ReplacingFields;
 import io.clusterapi.model.rollout.RolloutAnnotations;
 import io.clusterapi.model.rollout.RolloutReport;
@@ -35,6 +37,7 @@ public final class RolloutGate {
 
   private final boolean rotationDue;
   private final boolean admitted;
+  private final CheckGate checks;
 
   /** How far an owner's Machines are from its spec. */
   public enum Distance {
@@ -61,6 +64,8 @@ public final class RolloutGate {
    * @param running the version that a control plane runs; else null
    * @param rotation null unless a rotation outdates Machines, and the owner has {@link
    *     #findRotation its id}
+   * @param position asked only if a WorkloadCheck selects the Cluster; null if no check may hold
+   *     the owner
    */
   public record Facts(
       Distance distance,
@@ -69,7 +74,25 @@ public final class RolloutGate {
       int machines,
       String version,
       String running,
-      Rotated rotation) {
+      Rotated rotation,
+      Supplier<CheckGate.Position> position) {
+
+    /** The facts of an owner that no WorkloadCheck holds. */
+    public Facts(
+        Distance distance,
+        String target,
+        String restartedAt,
+        int machines,
+        String version,
+        String running,
+        Rotated rotation) {
+      this(distance, target, restartedAt, machines, version, running, rotation, null);
+    }
+
+    public Facts at(Supplier<CheckGate.Position> next) {
+      return new Facts(distance, target, restartedAt, machines, version, running, rotation, next);
+    }
+
     /** The facts of an owner without a rotation. */
     public Facts(
         Distance distance,
@@ -93,6 +116,7 @@ public final class RolloutGate {
       HasMetadata owner,
       Obstacles obstacles,
       Optional<ClusterRollout> state,
+      Optional<Clearance> clearance,
       Instant now,
       Supplier<Facts> source) {
     boolean stays = !owner.isMarkedForDeletion();
@@ -102,13 +126,60 @@ public final class RolloutGate {
         stays && (cluster != null || !obstacles.present().isEmpty()) ? source.get() : null;
     this.edit = facts == null ? null : classify(facts);
     this.rotationDue = facts != null && facts.rotation() != null;
-    this.report = cluster == null ? null : decide(owner, facts, now);
+    RolloutReport unchecked = cluster == null ? null : decide(owner, facts, now);
+    Optional<RolloutReport> last =
+        clearance.flatMap(any -> RolloutReport.of(owner.getMetadata().getAnnotations()));
+    this.checks =
+        unchecked == null
+                || clearance.isEmpty()
+                || facts.position() == null
+                || !isChecked(unchecked, last)
+            ? CheckGate.OPEN
+            : CheckGate.of(
+                owner,
+                unchecked,
+                cluster.findEdit().filter(PendingChange::returning).isPresent(),
+                facts.position().get(),
+                clearance.get(),
+                now);
+    this.report = checks.isCleared() ? unchecked : withoutClearance(unchecked, last, facts);
     this.admitted =
         edit == null
-            ? !isRotationDue() || admitsRotation()
+            ? !isRotationDue() || hasRotationPermit()
+            // Workers need the version of their upgraded control plane for each repair.
             : obstacles
+                .withClearance(!awaitsFirstClearance() || edit == Activity.Upgrade)
                 .findStop(edit, report == null || hasTokens(report.target(), report.restart()))
                 .isEmpty();
+  }
+
+  /** Whether Machines are left to replace, or the checks have yet to see the last replacement. */
+  private static boolean isChecked(RolloutReport next, Optional<RolloutReport> last) {
+    return next.pending()
+        || next.rotation() != null
+        || last.filter(found -> found.pending() && found.begun() && !found.returning()).isPresent();
+  }
+
+  /** A change begins with its first clearance, and ends with the one after its last replacement. */
+  private RolloutReport withoutClearance(
+      RolloutReport next, Optional<RolloutReport> last, Facts facts) {
+    if (!next.pending() && next.rotation() == null) {
+      return start(last.orElseThrow(), facts.target());
+    }
+    if (next.state() != State.Rolling || last.filter(RolloutReport::begun).isPresent()) {
+      return next;
+    }
+    return new RolloutReport(
+        next.state(),
+        next.target(),
+        next.restart(),
+        next.machines(),
+        next.version(),
+        facts.running(),
+        next.origin(),
+        false,
+        next.returning(),
+        next.rotation());
   }
 
   /** Empty for a Cluster without policy and window. */
@@ -141,7 +212,11 @@ public final class RolloutGate {
 
   public static RolloutGate of(
       HasMetadata owner, Obstacles obstacles, ClusterSnapshot snapshot, Supplier<Facts> facts) {
-    return of(owner, obstacles, findState(snapshot), snapshot.now(), facts);
+    Optional<Clearance> clearance =
+        snapshot
+            .view(ClusterDesired.class)
+            .flatMap(found -> Clearance.of(found.getMeta().getAnnotations()));
+    return new RolloutGate(owner, obstacles, findState(snapshot), clearance, snapshot.now(), facts);
   }
 
   /** The same for the service that owns the Cluster, and so gets no record of it. */
@@ -151,7 +226,7 @@ public final class RolloutGate {
       Optional<ClusterRollout> state,
       Instant now,
       Supplier<Facts> facts) {
-    return new RolloutGate(owner, obstacles, state, now, facts);
+    return new RolloutGate(owner, obstacles, state, Optional.empty(), now, facts);
   }
 
   /** Workers that catch up with a held control plane bring no new version into the cluster. */
@@ -245,16 +320,7 @@ public final class RolloutGate {
   private static RolloutReport settle(RolloutReport last, Facts facts, ClusterRollout cluster) {
     String target = facts.target();
     if (facts.distance() == Distance.STARTING && last.pending() && last.begun()) {
-      return new RolloutReport(
-          State.Starting,
-          target,
-          null,
-          0,
-          null,
-          null,
-          last.origin(),
-          true,
-          target.equals(last.origin()) && (last.returning() || !target.equals(last.target())));
+      return start(last, target);
     }
     boolean changing = cluster.findEdit().isPresent() && last.begun();
     return new RolloutReport(
@@ -269,9 +335,39 @@ public final class RolloutGate {
         false);
   }
 
+  private static RolloutReport start(RolloutReport last, String target) {
+    return new RolloutReport(
+        State.Starting,
+        target,
+        null,
+        0,
+        null,
+        null,
+        last.origin(),
+        true,
+        target.equals(last.origin()) && (last.returning() || !target.equals(last.target())));
+  }
+
+  public CheckGate checks() {
+    return checks;
+  }
+
+  /** Whether the WorkloadChecks have kept the edit from every Machine so far. */
+  public boolean awaitsFirstClearance() {
+    return edit != null && !checks.isCleared() && !report.begun();
+  }
+
+  /** The owner of a rollout that must not stop halfway asks {@link #checks} itself. */
+  private Obstacles meet(State state) {
+    return obstacles.withClearance(checks.isCleared() || state == State.Finishing);
+  }
+
   /** Whether the edit is held. No Machine is then replaced or updated for it. */
   public boolean isHeld() {
-    return edit != null && obstacles.findStop(edit, hasPermit()).isPresent();
+    return edit != null
+        && (report == null ? obstacles : meet(report.state()))
+            .findStop(edit, hasPermit())
+            .isPresent();
   }
 
   /** Whether policy and windows let the edit replace a Machine at this moment. */
@@ -284,6 +380,14 @@ public final class RolloutGate {
    * #isHeld}, their successors get the spec that runs.
    */
   public boolean admitsRotation() {
+    return hasRotationPermit()
+        && (!rotationDue
+            || report == null
+            || meet(report.rotation().state()).admit(Activity.Rotation));
+  }
+
+  /** The same without the WorkloadChecks, which decide only when the next replacement starts. */
+  public boolean hasRotationPermit() {
     boolean permit =
         rotationDue && report != null ? report.rotation().state().moves() : hasPermit();
     return obstacles.findStop(Activity.Rotation, permit).isEmpty();
@@ -306,6 +410,7 @@ public final class RolloutGate {
 
   public void writeReport(HasMetadata owner) {
     RolloutAnnotations.write(owner, RolloutAnnotations.REPORT, report);
+    checks.write(owner);
   }
 
   /** The owner's condition RollingOut. */
@@ -317,7 +422,11 @@ public final class RolloutGate {
     if (report == null
         || report.state().moves()
         || (rotationDue && report.rotation().state().moves())) {
-      String wait = obstacles.findWait(edit == null ? Activity.Rotation : edit).orElseThrow();
+      String wait =
+          obstacles
+              .withClearance(checks.isCleared())
+              .findWait(edit == null ? Activity.Rotation : edit)
+              .orElseThrow();
       rollingOut.setMessage((wait + "\n" + rollingOut.getMessage()).strip());
       return rollingOut;
     }

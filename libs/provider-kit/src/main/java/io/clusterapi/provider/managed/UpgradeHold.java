@@ -1,12 +1,15 @@
 package io.clusterapi.provider.managed;
 
+import io.clusterapi.loop.plan.CheckGate;
 import io.clusterapi.loop.plan.RolloutGate;
 import io.clusterapi.loop.plan.RolloutGate.Distance;
 import io.clusterapi.model.ManagedService;
+import io.clusterapi.model.check.Checkpoint;
 import io.clusterapi.model.rollout.ReplacingFields;
 import io.clusterapi.model.rollout.RolloutReport;
 import io.clusterapi.provider.lifecycle.InfraContract;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -28,11 +31,19 @@ final class UpgradeHold {
             .filter(RolloutReport::begun)
             .isPresent();
     return new RolloutGate.Facts(
-        behind.isEmpty() ? Distance.REACHED : begun ? Distance.HALFWAY : Distance.OUTDATED,
-        ReplacingFields.fingerprint(plane),
-        null,
-        0,
-        declared,
-        behind.orElse(null));
+            behind.isEmpty() ? Distance.REACHED : begun ? Distance.HALFWAY : Distance.OUTDATED,
+            ReplacingFields.fingerprint(plane),
+            null,
+            0,
+            declared,
+            behind.orElse(null))
+        .at(
+            () ->
+                new CheckGate.Position(
+                    begun && behind.isPresent()
+                        ? Checkpoint.Stage.Replacing
+                        : Checkpoint.Stage.Ready,
+                    List.of(behind.isPresent()),
+                    since -> false));
   }
 }

@@ -1,2 +1,2 @@
-/** The request and the findings of a check, which asks a cloud whether a cluster will work. */
+/** The model of WorkloadChecks, and how they pace the owners of Machines (ADR 0102). */
 package io.clusterapi.model.check;

@@ -39,7 +39,7 @@ public final class RolloutAnnotations {
   /**
    * @param annotations null for none
    */
-  static <T> Optional<T> read(Map<String, String> annotations, String key, Class<T> type) {
+  public static <T> Optional<T> read(Map<String, String> annotations, String key, Class<T> type) {
     String text = annotations == null ? null : annotations.get(key);
     try {
       return text == null

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.ForeignKinds;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.check.Clearance;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.conditions.Fault;
 import io.clusterapi.model.conditions.Stalled;
@@ -119,8 +120,15 @@ public final class TopologyHold {
         changed.stream()
             .filter(part -> Arbiter.findStop(classify(part), present).isPresent())
             .toList();
+    // The owners obey the WorkloadChecks themselves, but workers behind a held group need repairs.
     this.following =
-        changed.stream().filter(part -> !present.isEmpty() && !kept.contains(part)).toList();
+        changed.stream()
+            .filter(
+                part ->
+                    present.isEmpty()
+                        ? Clearance.isHolding(state) && classify(part) == Activity.Repair
+                        : !kept.contains(part))
+            .toList();
     this.last = last;
   }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.cluster.planning.state.ClusterReason;
 import io.clusterapi.cluster.planning.topology.TopologyStep;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.check.Clearance;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.rollout.StageMember;
 import io.clusterapi.planning.ChildNames;
@@ -12,6 +13,7 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,9 +56,13 @@ public record FleetCluster(
       member.message = "has a pre-flight finding: see its UpgradeCheck";
     }
     List<Condition> conditions = Conditions.read(cluster);
+    Map<String, String> gates = new LinkedHashMap<>(request.gates());
+    if (Conditions.has(conditions, Clearance.CONDITION)) {
+      gates.put(Clearance.CONDITION, Conditions.TRUE);
+    }
     List<String> failed =
-        request.gates().keySet().stream()
-            .filter(type -> !Conditions.status(conditions, type).equals(request.gates().get(type)))
+        gates.keySet().stream()
+            .filter(type -> !Conditions.status(conditions, type).equals(gates.get(type)))
             .sorted(Comparator.comparing(type -> Conditions.has(conditions, type)))
             .toList();
     Instant created = Instant.parse(own.getCreationTimestamp());
@@ -73,9 +79,7 @@ public record FleetCluster(
             failed.stream()
                 .map(since)
                 .min(Comparator.naturalOrder())
-                .or(
-                    () ->
-                        request.gates().keySet().stream().map(since).max(Comparator.naturalOrder()))
+                .or(() -> gates.keySet().stream().map(since).max(Comparator.naturalOrder()))
                 .orElse(created),
             member.phase == StageMember.Phase.UpToDate
                 ? ""
@@ -108,6 +112,7 @@ public record FleetCluster(
                 "FaultFree",
                 "ControlPlaneMachinesReady",
                 "WorkerMachinesReady",
+                Clearance.CONDITION,
                 TopologyStep.CONDITION)
             .filter(
                 type -> Conditions.has(conditions, type) && !Conditions.isTrue(conditions, type))

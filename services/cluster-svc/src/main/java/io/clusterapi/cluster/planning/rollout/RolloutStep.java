@@ -7,6 +7,7 @@ import io.clusterapi.cluster.planning.topology.TopologyOutcome;
 import io.clusterapi.cluster.planning.topology.TopologyStep;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.ResourcePlan;
+import io.clusterapi.model.check.Clearance;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterStatus;
@@ -70,14 +71,16 @@ public final class RolloutStep {
     boolean governed =
         initialization != null
             && Boolean.TRUE.equals(initialization.controlPlaneInitialized)
-            && (!calendar.names().isEmpty() || PermitStep.governs(cluster, snapshot));
+            && (!calendar.names().isEmpty()
+                || PermitStep.governs(cluster, snapshot)
+                || Clearance.of(cluster.getMetadata().getAnnotations()).isPresent());
     if (governed != stateOf(cluster).isPresent()) {
       plan.because(
           new Note(
               ClusterReason.RolloutRulesChanged,
               governed
-                  ? "a RolloutPolicy or a MaintenanceWindow decides when its Machines are replaced"
-                  : "no RolloutPolicy or MaintenanceWindow selects it any more"));
+                  ? "a RolloutPolicy, MaintenanceWindow or WorkloadCheck decides when its Machines are replaced"
+                  : "no RolloutPolicy, MaintenanceWindow or WorkloadCheck selects it any more"));
     }
     RolloutAnnotations.write(cluster, RolloutAnnotations.STATE, governed ? before : null);
   }
@@ -154,7 +157,9 @@ public final class RolloutStep {
     publish(
         new ClusterRollout(
             first,
-            wait.filter(any -> first.rotates() || due.hasMoreToBegin()).orElse(null),
+            wait.filter(any -> first.rotates() || due.hasMoreToBegin())
+                .or(() -> Clearance.findWait(cluster))
+                .orElse(null),
             tokens,
             wait.isPresent() || (facts.deferred().isPresent() && !due.isAdmitted()),
             closing.filter(any -> wait.isEmpty() || rotating).orElse(null),

@@ -21,6 +21,7 @@ import io.clusterapi.model.ManagedService;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.PlannerAnnotations;
 import io.clusterapi.model.UsedSecrets;
+import io.clusterapi.model.check.Clearance;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClass;
 import io.clusterapi.model.core.ClusterClassSpec;
@@ -199,7 +200,9 @@ public record TopologyState(
   private static String permitOf(ClusterRollout state) {
     List<String> tokens =
         state.admitted().stream().filter(token -> token.startsWith(PartRollout.PREFIX)).toList();
-    return tokens.isEmpty() ? "none" : hash(List.of(tokens, state.closed()));
+    return tokens.isEmpty()
+        ? "none"
+        : hash(List.of(tokens, state.closed())) + (Clearance.isHolding(state) ? " held" : "");
   }
 
   /** Empty for none, so that the hashes of release 0.3 stay valid. */

@@ -116,7 +116,7 @@ public final class ControlPlaneHold {
     Metadata.setAnnotation(scope.object(), UsageMarks.RUNNING_TEMPLATE, declared ? null : running);
   }
 
-  private static boolean isAvailable(ControlPlaneMachine machine) {
+  static boolean isAvailable(ControlPlaneMachine machine) {
     return Conditions.isTrue(MachineHealth.conditions(machine), "Available");
   }
 

@@ -79,7 +79,11 @@ public final class ReplacementGate {
             controlPlane,
             obstacles,
             snapshot,
-            () -> ControlPlaneHold.facts(controlPlane, machines, running, declared));
+            () ->
+                ControlPlaneHold.facts(controlPlane, machines, running, declared)
+                    .at(
+                        () ->
+                            ControlPlaneChecks.locate(controlPlane, machines, declared, snapshot)));
     this.renewing = !machines.stream().allMatch(declared.only(UpToDate.EXPIRING::equals)::test);
     this.newestMember =
         machines.stream()
@@ -153,7 +157,7 @@ public final class ReplacementGate {
   private boolean isAdmitted(String difference) {
     return switch (difference) {
       case UpToDate.EXPIRING -> admitsRepair();
-      case UpToDate.ROTATED -> gate.admitsRotation();
+      case UpToDate.ROTATED -> gate.hasRotationPermit();
       default -> admitsEdit();
     };
   }
@@ -203,7 +207,7 @@ public final class ReplacementGate {
 
   /** The first obstacle of the declared spec; empty if it is admitted. */
   public Optional<Obstacle> findHold() {
-    return obstacles.findStop(edit(), gate.hasPermit());
+    return obstacles.withClearance(!gate.awaitsFirstClearance()).findStop(edit(), gate.hasPermit());
   }
 
   /**

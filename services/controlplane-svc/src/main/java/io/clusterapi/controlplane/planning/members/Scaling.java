@@ -7,6 +7,7 @@ import io.clusterapi.controlplane.planning.cluster.ControlPlaneReason;
 import io.clusterapi.controlplane.planning.cluster.ControlPlaneSpecs;
 import io.clusterapi.controlplane.planning.cluster.KnownCluster;
 import io.clusterapi.controlplane.planning.cluster.Labels;
+import io.clusterapi.controlplane.planning.machines.ControlPlaneChecks;
 import io.clusterapi.controlplane.planning.machines.ControlPlaneScope;
 import io.clusterapi.controlplane.planning.machines.FailureDomains;
 import io.clusterapi.controlplane.planning.machines.HeldMachines;
@@ -85,6 +86,11 @@ public final class Scaling {
   private static void scale(ControlPlaneScope scope) {
     boolean outdated = isOutdated(scope);
     boolean up = wantsAnother(scope);
+    if (outdated && held(scope) == 0 && ControlPlaneChecks.holdsNextStep(scope)) {
+      SuccessorCheck.cancel(scope);
+      scope.upgradeHolds().add("Waiting for the WorkloadChecks before the next replacement");
+      return;
+    }
     if (up || !outdated) {
       SuccessorCheck.cancel(scope);
     }
@@ -253,6 +259,7 @@ public final class Scaling {
                 !upToDate.test(machine)
                     && (!scope.serves(machine)
                         || Conditions.isFalse(scope.health(machine), MachineHealth.ETCD_MEMBER)),
+            machine -> !upToDate.test(machine) && ControlPlaneChecks.isSuspect(machine, scope),
             // An extension that holds back other Machines must not delay a renewal or a rotation.
             machine -> InPlaceUpdater.exists(scope.snapshot()) && upToDate.needsNewHost(machine),
             machine -> !upToDate.test(machine),

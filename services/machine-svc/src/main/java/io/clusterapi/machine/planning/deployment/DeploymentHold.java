@@ -117,7 +117,13 @@ final class DeploymentHold {
 
   private RolloutGate.Facts facts() {
     List<MachineSet> rotated = sets.stream().filter(this::isRotated).toList();
-    return rotated.isEmpty() ? factsWithoutRotation() : factsDuringRotation(rotated);
+    RolloutGate.Facts facts =
+        rotated.isEmpty() ? factsWithoutRotation() : factsDuringRotation(rotated);
+    // With OnDelete, the user starts each replacement.
+    return Deployments.isOnDelete(deployment)
+        ? facts
+        : facts.at(
+            () -> DeploymentChecks.locate(deployment, current, sets, !rotated.isEmpty(), snapshot));
   }
 
   /** The rotation lasts until its old sets are gone, so that no later scaling uses one of them. */

@@ -197,7 +197,7 @@ public final class MachineDeploymentController implements Controller<MachineDepl
     MachineDeployment deployment =
         DeploymentHold.asPermitted(scope.object(), gate, sets, scope.snapshot());
     boolean followsSpec = deployment == scope.object();
-    boolean admitted = followsSpec ? gate.isAdmitted() : gate.admitsRotation();
+    boolean admitted = followsSpec ? gate.isAdmitted() : gate.hasRotationPermit();
     Optional<MachineSet> current = Deployments.currentSet(deployment, sets, scope.now());
     boolean paused = Boolean.TRUE.equals(deployment.getSpec().paused);
     if (current.isEmpty() && !paused && admitted) {
@@ -214,6 +214,9 @@ public final class MachineDeploymentController implements Controller<MachineDepl
         && !Obstacles.of(deployment, scope.snapshot()).admit(Activity.Repair)) {
       // A held rollout still takes unavailable workers away, which is a repair.
       scaling = RolloutPlanner.Scaling.NONE;
+    } else if (gate.isStopped()
+        && DeploymentChecks.keepsSpare(deployment, sets, gate, scope.snapshot())) {
+      scaling = RolloutPlanner.planPaused(deployment, sets);
     } else if (gate.isStopped()) {
       scaling = new DeploymentHold(deployment, current, sets, scope.snapshot()).plan(admitted);
     } else if (UnavailableLimit.isAwaited(unavailable, scope)) {
@@ -221,7 +224,12 @@ public final class MachineDeploymentController implements Controller<MachineDepl
     } else {
       scaling =
           RolloutPlanner.plan(
-              deployment, current.get(), sets, Machines.of(scope.snapshot()), unavailable);
+              deployment,
+              current.get(),
+              sets,
+              Machines.of(scope.snapshot()),
+              unavailable,
+              gate.checks().findSuspectSince().isPresent());
     }
     if (!paused && !gate.isStopped() && !gate.isHeld()) {
       scaling = inPlace.revise(scaling, current.get(), sets, unavailable);

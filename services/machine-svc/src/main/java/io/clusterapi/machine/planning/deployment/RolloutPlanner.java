@@ -43,12 +43,25 @@ final class RolloutPlanner {
       List<MachineSet> sets,
       Machines machines,
       int unavailable) {
+    return plan(deployment, current, sets, machines, unavailable, false);
+  }
+
+  /**
+   * @param newestFirst whether the rollout corrects a failed change, whose set is the newest
+   */
+  static Scaling plan(
+      MachineDeployment deployment,
+      MachineSet current,
+      List<MachineSet> sets,
+      Machines machines,
+      int unavailable,
+      boolean newestFirst) {
+    Comparator<String> order = newestFirst ? Comparator.reverseOrder() : Comparator.naturalOrder();
     int desired = Deployments.replicas(deployment);
     List<MachineSet> old =
         sets.stream()
             .filter(set -> set != current && !Objects.isDeleting(set))
-            .sorted(
-                Comparator.comparing((MachineSet set) -> set.getMetadata().getCreationTimestamp()))
+            .sorted(Comparator.comparing(set -> set.getMetadata().getCreationTimestamp(), order))
             .toList();
     Map<String, Integer> wanted = new LinkedHashMap<>();
     Map<String, Note> notes = new LinkedHashMap<>();

@@ -126,7 +126,14 @@ public final class MachinePoolController implements Controller<MachinePool> {
     PoolHold hold = new PoolHold(scope, machines);
     hold.writeReport();
     List<String> blocked =
-        new PoolScaling(scope, machines, listed, failing, hold.gate().isStopped()).plan();
+        new PoolScaling(
+                scope,
+                machines,
+                listed,
+                failing,
+                hold.gate().isStopped(),
+                hold.gate().checks().findSuspectSince().isPresent())
+            .plan();
     PoolRequests.publish(scope, machines, false);
     return blocked;
   }

@@ -151,18 +151,29 @@ final class PoolHold {
         !scope.counted().any(MachineTraits::deleting)
             && scope.counted().count(MachineTraits::isAvailable) >= scope.wanted();
     return new RolloutGate.Facts(
-        Distance.of(isOutdated(), available),
-        ReplacingFields.combine(target),
-        (RotatedWorkers.findApart(scope.object()).isPresent()
-                ? userRestart(scope.object())
-                : restartTimes(scope.object()))
-            .filter(time -> old.stream().anyMatch(machine -> isFromBefore(machine, time)))
-            .reduce((first, second) -> first + "," + second)
-            .orElse(null),
-        old.size(),
-        isUpgradeDue() ? scope.template().version : null,
-        null,
-        rotated == 0 ? null : new RolloutGate.Rotated(rotated, false));
+            Distance.of(isOutdated(), available),
+            ReplacingFields.combine(target),
+            (RotatedWorkers.findApart(scope.object()).isPresent()
+                    ? userRestart(scope.object())
+                    : restartTimes(scope.object()))
+                .filter(time -> old.stream().anyMatch(machine -> isFromBefore(machine, time)))
+                .reduce((first, second) -> first + "," + second)
+                .orElse(null),
+            old.size(),
+            isUpgradeDue() ? scope.template().version : null,
+            null,
+            rotated == 0 ? null : new RolloutGate.Rotated(rotated, false))
+        .at(
+            () ->
+                PoolChecks.locate(
+                    scope, machines, findOutdated(), isCloudReplacing(), rotated > 0));
+  }
+
+  /** A managed service that has been given an update finishes it. */
+  private boolean isCloudReplacing() {
+    return scope.report().filter(PoolInstancesObserved::getCloudReplaces).isPresent()
+        && !affectsAll()
+        && !outdatedIds().isEmpty();
   }
 
   /** The times of the user's restart and of a CredentialRotation. */

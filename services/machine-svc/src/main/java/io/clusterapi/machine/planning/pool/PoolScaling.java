@@ -26,6 +26,7 @@ final class PoolScaling {
   private final List<Machine> staying;
   private final List<String> failing;
   private final boolean held;
+  private final boolean newestFirst;
   private final Set<String> outdated = new HashSet<>();
 
   /**
@@ -34,13 +35,16 @@ final class PoolScaling {
    * @param failing the failed preflight checks. While there are any, no instance is added or
    *     replaced.
    * @param held whether only the replacements that have begun go on
+   * @param newestFirst whether the rollout corrects a failed change, whose Machines are the newest
    */
   PoolScaling(
       PoolScope scope,
       List<Machine> machines,
       List<Machine> listed,
       List<String> failing,
-      boolean held) {
+      boolean held,
+      boolean newestFirst) {
+    this.newestFirst = newestFirst;
     this.held = held;
     this.scope = scope;
     this.machines = machines;
@@ -138,7 +142,7 @@ final class PoolScaling {
     if (room <= 0) {
       return;
     }
-    DeletionOrder.sorted(old, "Oldest", scope.now()).stream()
+    DeletionOrder.sorted(old, newestFirst ? "Newest" : "Oldest", scope.now()).stream()
         .sorted(Comparator.comparing(DeletionOrder::isAvailable))
         .limit(room)
         .forEach(

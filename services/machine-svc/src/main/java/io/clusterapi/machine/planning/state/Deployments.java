@@ -1,5 +1,6 @@
 package io.clusterapi.machine.planning.state;
 
+import io.clusterapi.model.check.Checkpoint;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachineDeploymentSpec;
 import io.clusterapi.model.core.MachineSet;
@@ -116,12 +117,13 @@ public final class Deployments {
   /** Whether the deployment has reported that its edit or a rotation is held. */
   public static boolean isHeld(MachineDeployment deployment) {
     return RolloutReport.of(Objects.annotations(deployment))
-        .filter(
-            report ->
-                report.state() == RolloutReport.State.Held
-                    || (report.rotation() != null
-                        && report.rotation().state() == RolloutReport.State.Held))
-        .isPresent();
+            .filter(
+                report ->
+                    report.state() == RolloutReport.State.Held
+                        || (report.rotation() != null
+                            && report.rotation().state() == RolloutReport.State.Held))
+            .isPresent()
+        || Checkpoint.of(Objects.annotations(deployment)).isPresent();
   }
 
   public static boolean isOnDelete(MachineDeployment deployment) {

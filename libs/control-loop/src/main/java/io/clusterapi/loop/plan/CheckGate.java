@@ -1,0 +1,91 @@
+package io.clusterapi.loop.plan;
+
+import io.clusterapi.model.check.Checkpoint;
+import io.clusterapi.model.check.Checkpoint.Stage;
+import io.clusterapi.model.check.Clearance;
+import io.clusterapi.model.rollout.RolloutAnnotations;
+import io.clusterapi.model.rollout.RolloutReport;
+import io.clusterapi.planning.ChildNames;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** An owner's side of the WorkloadChecks of its Cluster (ADR 0102). */
+public final class CheckGate {
+  /** The gate of an owner that no check concerns. */
+  static final CheckGate OPEN = new CheckGate(null, true, null);
+
+  /** Null if the owner has nothing to report. */
+  private final Checkpoint checkpoint;
+
+  private final boolean cleared;
+  private final Instant suspectSince;
+
+  /**
+   * The state of an owner's Machines.
+   *
+   * @param stage Ready, Replacing or Blocked
+   * @param state changes with each step of the rollout
+   * @param hasOutdatedSince whether an outdated Machine was created at this time or later
+   */
+  public record Position(Stage stage, List<?> state, Predicate<Instant> hasOutdatedSince) {}
+
+  private CheckGate(Checkpoint checkpoint, boolean cleared, Instant suspectSince) {
+    this.checkpoint = checkpoint;
+    this.cleared = cleared;
+    this.suspectSince = suspectSince;
+  }
+
+  /**
+   * @param report as it would be without checks
+   * @param returning whether the Cluster's whole change is a revert
+   */
+  static CheckGate of(
+      HasMetadata owner,
+      RolloutReport report,
+      boolean returning,
+      Position position,
+      Clearance clearance,
+      Instant now) {
+    String token =
+        ChildNames.suffix(
+            10,
+            String.valueOf(owner.getMetadata().getUid()),
+            report.target(),
+            String.valueOf(report.restart()),
+            position.state().toString());
+    boolean rotates = report.rotation() != null;
+    if (!report.pending() && !rotates) {
+      boolean cleared = returning || clearance.permits(token, now);
+      return cleared ? OPEN : new CheckGate(new Checkpoint(token, Stage.Finished), false, null);
+    }
+    boolean moves = report.state().moves() || (rotates && report.rotation().state().moves());
+    boolean corrects =
+        report.state().moves()
+            && clearance.suspectSince() != null
+            && position.hasOutdatedSince().test(clearance.suspectSince());
+    boolean exempt = corrects || (report.state().moves() && (returning || report.returning()));
+    Stage stage =
+        position.stage() == Stage.Ready && (exempt || !moves) ? Stage.Blocked : position.stage();
+    return new CheckGate(
+        new Checkpoint(token, stage),
+        exempt || (stage == Stage.Ready && clearance.permits(token, now)),
+        corrects ? clearance.suspectSince() : null);
+  }
+
+  /** Whether the checks let the owner take its next step. */
+  public boolean isCleared() {
+    return cleared;
+  }
+
+  /** Present while the Machines from this time on must be replaced first. */
+  public Optional<Instant> findSuspectSince() {
+    return Optional.ofNullable(suspectSince);
+  }
+
+  void write(HasMetadata owner) {
+    RolloutAnnotations.write(owner, Checkpoint.ANNOTATION, checkpoint);
+  }
+}
