@@ -139,6 +139,7 @@ public final class StatusText {
   private static String why(Standing one) {
     return Stream.of(
             one.rotating() ? "rotates credentials" : "",
+            one.cause().isEmpty() ? "" : "replaces Machines " + one.cause(),
             one.message()
                 .replace(
                     " in stage %s of RolloutPolicy %s".formatted(one.stage(), one.policy()), ""),

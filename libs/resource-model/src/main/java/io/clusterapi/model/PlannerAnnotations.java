@@ -9,6 +9,7 @@ import io.clusterapi.model.operations.EtcdSnapshotSchedule;
 import io.clusterapi.model.rollout.BootedImage;
 import io.clusterapi.model.rollout.ImagePin;
 import io.clusterapi.model.rollout.ImageReport;
+import io.clusterapi.model.rollout.RefreshStart;
 import io.clusterapi.model.rollout.RolloutAnnotations;
 import io.clusterapi.model.rollout.StageMember;
 import io.clusterapi.model.runtime.InPlaceMarks;
@@ -26,6 +27,7 @@ public final class PlannerAnnotations {
           RolloutAnnotations.ROTATION,
           RolloutAnnotations.ROTATION_AT_WORK,
           StageMember.ANNOTATION,
+          RefreshStart.ANNOTATION,
           ImagePin.ANNOTATION,
           ImageReport.ANNOTATION,
           BootedImage.ANNOTATION,

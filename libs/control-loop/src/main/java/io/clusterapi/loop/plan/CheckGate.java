@@ -55,15 +55,17 @@ public final class CheckGate {
             String.valueOf(owner.getMetadata().getUid()),
             report.target(),
             String.valueOf(report.restart()),
+            report.refresh() == null ? "" : String.valueOf(report.refresh().order()),
             position.state().toString());
     boolean rotates = report.rotation() != null;
-    if (!report.pending() && !rotates) {
+    if (!report.hasWork()) {
       boolean cleared = returning || clearance.permits(token, now);
       return cleared ? OPEN : new CheckGate(new Checkpoint(token, Stage.Finished), false, null);
     }
-    boolean moves = report.state().moves() || (rotates && report.rotation().state().moves());
+    boolean replaces = report.state().moves() || report.refreshMoves();
+    boolean moves = replaces || (rotates && report.rotation().state().moves());
     boolean corrects =
-        report.state().moves()
+        replaces
             && clearance.suspectSince() != null
             && position.hasOutdatedSince().test(clearance.suspectSince());
     boolean exempt = corrects || (report.state().moves() && (returning || report.returning()));

@@ -4,6 +4,7 @@ import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.model.check.Clearance;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.rollout.ClusterRollout;
+import io.clusterapi.model.rollout.MachineRefresh;
 import io.clusterapi.model.rollout.PendingChange;
 import io.clusterapi.model.rollout.ReplacingFields;
 import io.clusterapi.model.rollout.RolloutAnnotations;
@@ -21,8 +22,8 @@ import java.util.function.Supplier;
 
 /**
  * Asks the {@link Arbiter} whether an owner of Machines may replace them, and writes its {@link
- * RolloutReport}. It answers apart for the two causes: the edit of the spec, and a
- * CredentialRotation.
+ * RolloutReport}. It answers apart for the three causes: the edit of the spec, a
+ * CredentialRotation, and a refresh.
  */
 public final class RolloutGate {
   private final Obstacles obstacles;
@@ -66,6 +67,7 @@ public final class RolloutGate {
    *     #findRotation its id}
    * @param position asked only if a WorkloadCheck selects the Cluster; null if no check may hold
    *     the owner
+   * @param refresh null if the owner takes no part in refreshes
    */
   public record Facts(
       Distance distance,
@@ -75,7 +77,8 @@ public final class RolloutGate {
       String version,
       String running,
       Rotated rotation,
-      Supplier<CheckGate.Position> position) {
+      Supplier<CheckGate.Position> position,
+      RefreshGate.Facts refresh) {
 
     /** The facts of an owner that no WorkloadCheck holds. */
     public Facts(
@@ -86,11 +89,17 @@ public final class RolloutGate {
         String version,
         String running,
         Rotated rotation) {
-      this(distance, target, restartedAt, machines, version, running, rotation, null);
+      this(distance, target, restartedAt, machines, version, running, rotation, null, null);
     }
 
     public Facts at(Supplier<CheckGate.Position> next) {
-      return new Facts(distance, target, restartedAt, machines, version, running, rotation, next);
+      return new Facts(
+          distance, target, restartedAt, machines, version, running, rotation, next, refresh);
+    }
+
+    public Facts withRefresh(RefreshGate.Facts age) {
+      return new Facts(
+          distance, target, restartedAt, machines, version, running, rotation, position, age);
     }
 
     /** The facts of an owner without a rotation. */
@@ -145,7 +154,7 @@ public final class RolloutGate {
     this.report = checks.isCleared() ? unchecked : withoutClearance(unchecked, last, facts);
     this.admitted =
         edit == null
-            ? !isRotationDue() || hasRotationPermit()
+            ? !isRestartDue() || hasRestartPermit()
             // Workers need the version of their upgraded control plane for each repair.
             : obstacles
                 .withClearance(!awaitsFirstClearance() || edit == Activity.Upgrade)
@@ -155,16 +164,29 @@ public final class RolloutGate {
 
   /** Whether Machines are left to replace, or the checks have yet to see the last replacement. */
   private static boolean isChecked(RolloutReport next, Optional<RolloutReport> last) {
-    return next.pending()
-        || next.rotation() != null
-        || last.filter(found -> found.pending() && found.begun() && !found.returning()).isPresent();
+    return next.hasWork() || isEditEnding(last) || isRefreshEnding(next, last);
+  }
+
+  private static boolean isEditEnding(Optional<RolloutReport> last) {
+    return last.filter(found -> found.pending() && found.begun() && !found.returning()).isPresent();
+  }
+
+  private static boolean isRefreshEnding(RolloutReport next, Optional<RolloutReport> last) {
+    return next.refresh() != null
+        && last.map(RolloutReport::refresh)
+            .filter(
+                found ->
+                    found.state() != State.Done && found.order().equals(next.refresh().order()))
+            .isPresent();
   }
 
   /** A change begins with its first clearance, and ends with the one after its last replacement. */
   private RolloutReport withoutClearance(
       RolloutReport next, Optional<RolloutReport> last, Facts facts) {
-    if (!next.pending() && next.rotation() == null) {
-      return start(last.orElseThrow(), facts.target());
+    if (!next.hasWork()) {
+      return (isEditEnding(last) ? start(last.orElseThrow(), facts.target()) : next)
+          .withRefresh(
+              isRefreshEnding(next, last) ? next.refresh().in(State.Starting) : next.refresh());
     }
     if (next.state() != State.Rolling || last.filter(RolloutReport::begun).isPresent()) {
       return next;
@@ -179,7 +201,8 @@ public final class RolloutGate {
         next.origin(),
         false,
         next.returning(),
-        next.rotation());
+        next.rotation(),
+        next.refresh());
   }
 
   /** Empty for a Cluster without policy and window. */
@@ -246,6 +269,10 @@ public final class RolloutGate {
 
   private RolloutReport decide(HasMetadata owner, Facts facts, Instant now) {
     RolloutReport ofEdit = decideEdit(owner, facts, now);
+    if (cluster.refresh() != null && facts.refresh() != null) {
+      ofEdit =
+          ofEdit.withRefresh(RefreshGate.decide(owner, cluster.refresh(), facts.refresh(), now));
+    }
     if (facts.rotation() == null) {
       return ofEdit;
     }
@@ -393,14 +420,36 @@ public final class RolloutGate {
     return obstacles.findStop(Activity.Rotation, permit).isEmpty();
   }
 
-  /** Whether a rotation outdates some of the owner's Machines. */
-  public boolean isRotationDue() {
-    return rotationDue;
+  /** The same for the Machines that a refresh outdates. */
+  public boolean hasRefreshPermit() {
+    return isRefreshDue()
+        && obstacles.findStop(Activity.Replacement, report.refreshMoves()).isEmpty();
   }
 
-  /** Whether replacements are due, but neither the edit nor a rotation may begin one. */
+  private boolean isRefreshDue() {
+    return report != null
+        && report.refresh() != null
+        && (report.refreshMoves() || report.refresh().state() == State.Held);
+  }
+
+  /** Whether a rotation or a refresh outdates some of the owner's Machines. */
+  public boolean isRestartDue() {
+    return rotationDue || isRefreshDue();
+  }
+
+  /** Whether one of these two has its permit. */
+  public boolean hasRestartPermit() {
+    return (rotationDue && hasRotationPermit()) || hasRefreshPermit();
+  }
+
+  private boolean admitsRestart() {
+    return (rotationDue && admitsRotation())
+        || (hasRefreshPermit() && meet(report.refresh().state()).admit(Activity.Replacement));
+  }
+
+  /** Whether replacements are due, but none of their causes may begin one. */
   public boolean isStopped() {
-    return rotationDue ? !admitsRotation() && (edit == null || isHeld()) : isHeld();
+    return isRestartDue() ? !admitsRestart() && (edit == null || isHeld()) : isHeld();
   }
 
   /** Whether new Machines may follow the spec. A held owner has this between two windows. */
@@ -421,7 +470,8 @@ public final class RolloutGate {
   private Condition showStop(Condition rollingOut) {
     if (report == null
         || report.state().moves()
-        || (rotationDue && report.rotation().state().moves())) {
+        || (rotationDue && report.rotation().state().moves())
+        || report.refreshMoves()) {
       String wait =
           obstacles
               .withClearance(checks.isCleared())
@@ -434,7 +484,12 @@ public final class RolloutGate {
         rollingOut.getType(),
         false,
         RolloutWait.CONDITION_REASON,
-        (isRotationDue() ? cluster.describeWait() : cluster.describeEditWait())
+        (rotationDue ? cluster.describeWait() : cluster.describeEditWait())
+            .or(
+                () ->
+                    Optional.ofNullable(cluster.refresh())
+                        .filter(refresh -> isRefreshDue() && refresh.waiting() != null)
+                        .flatMap(MachineRefresh::describe))
             .orElse("The change is waiting for a rollout permit"));
   }
 }

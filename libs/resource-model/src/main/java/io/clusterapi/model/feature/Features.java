@@ -54,6 +54,10 @@ public record Features(List<Feature> all) {
   public static final Feature CHANGE_CAUSES =
       Feature.metadata(3, "changes with a cause and an id of their own");
 
+  /** Release 0.7 would keep a pin that nothing updates any more. */
+  public static final Feature REFRESHES =
+      Feature.metadata(5, "replacements for the age or image of Machines");
+
   /** Release 0.4 cannot read these, and would take a soak of days for none. */
   private static final Feature.Values DAYS = new Feature.Values("a duration in days", ".*d.*");
 
@@ -105,6 +109,9 @@ public record Features(List<Feature> all) {
           Feature.field(5, "KubeadmControlPlane", "spec.kubeadmConfigSpec.files.defer"),
           Feature.field(
               5, "KubeadmControlPlaneTemplate", "spec.template.spec.kubeadmConfigSpec.files.defer"),
+          REFRESHES,
+          Feature.field(5, "RolloutPolicy", "spec.maxMachineAge"),
+          Feature.field(5, "RolloutPolicy", "spec.images"),
           Feature.kind(4, "ServiceAccount"),
           Feature.kind(4, "Role"),
           Feature.kind(4, "RoleBinding"),

@@ -33,6 +33,29 @@ public class RolloutPolicySpec {
   @Max(100)
   public Integer maxFailures;
 
+  @JsonPropertyDescription(
+      "Replaces Machines before they reach this age, such as 30d; at least 1d. The replacement passes through the stages and maintenance windows. By default, Machines have no maximum age.")
+  @Size(min = 1, max = 63)
+  public String maxMachineAge;
+
+  @JsonPropertyDescription("How Machines get the images that a provider looks up.")
+  public Images images;
+
+  public static class Images {
+    @JsonPropertyDescription(
+        "Whether scaling and repairs keep a Cluster's image, and a newer image rolls out through the stages. Default false.")
+    public Boolean pin;
+
+    @JsonPropertyDescription(
+        "Whether Clusters keep their pinned images although newer ones exist. Default false.")
+    public Boolean hold;
+
+    @JsonPropertyDescription(
+        "Names of images that no Cluster may boot. Clusters that run one of them replace it.")
+    @Size(max = 100)
+    public List<String> skip;
+  }
+
   public static class Stage {
     @JsonPropertyDescription("Name of the stage.")
     @Required

@@ -31,6 +31,35 @@ public class RolloutPolicyStatus extends SafeguardStatus {
   @Size(max = 20)
   public List<Problem> problems;
 
+  @JsonPropertyDescription("The pinned images, for each stage and image lookup.")
+  @Size(max = 500)
+  public List<Image> images;
+
+  public static class Image {
+    @JsonPropertyDescription("Name of the stage.")
+    public String stage;
+
+    @JsonPropertyDescription("The search by which a provider finds the images.")
+    public String lookup;
+
+    @JsonPropertyDescription("The image to which the stage's Clusters are updated.")
+    public String target;
+
+    @JsonPropertyDescription(
+        "The image for a Cluster that does not use this lookup yet. While it is absent, its Machines wait.")
+    public String initial;
+
+    @JsonPropertyDescription(
+        "The last images with which the stage stayed healthy for its soak time, latest first.")
+    public List<String> proved;
+
+    @JsonPropertyDescription("The last images with which a Cluster of the stage failed.")
+    public List<String> failed;
+
+    @JsonPropertyDescription("What the stage does with this lookup, or waits for.")
+    public String message;
+  }
+
   /** The values of a stage's phase. */
   public enum Phase {
     Empty,
@@ -108,6 +137,9 @@ public class RolloutPolicyStatus extends SafeguardStatus {
         "Whether the change is meant to repair a broken Cluster, so that pre-flight checks do not"
             + " hold it.")
     public Boolean repair;
+
+    @JsonPropertyDescription("Whether the change replaces Machines for their age or image.")
+    public Boolean refresh;
   }
 
   public static class Problem {

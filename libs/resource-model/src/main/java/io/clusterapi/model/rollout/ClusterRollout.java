@@ -18,6 +18,8 @@ import java.util.Optional;
  * @param closesAt when the window closes; null for never. So a window also closes while cluster-svc
  *     is down.
  * @param deferred the edit that stands behind a rotation; else null
+ * @param refresh null unless the policy sets a maximum age or pins images. The other fields do not
+ *     describe it.
  */
 public record ClusterRollout(
     PendingChange change,
@@ -25,7 +27,8 @@ public record ClusterRollout(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> admitted,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean closed,
     Instant closesAt,
-    PendingChange deferred) {
+    PendingChange deferred,
+    MachineRefresh refresh) {
   public static final ClusterRollout IDLE = new ClusterRollout(null, null, List.of(), false, null);
 
   public ClusterRollout {
@@ -40,6 +43,52 @@ public record ClusterRollout(
       boolean closed,
       Instant closesAt) {
     this(change, waiting, admitted, closed, closesAt, null);
+  }
+
+  /** A state without a refresh. */
+  public ClusterRollout(
+      PendingChange change,
+      RolloutWait waiting,
+      List<String> admitted,
+      boolean closed,
+      Instant closesAt,
+      PendingChange deferred) {
+    this(change, waiting, admitted, closed, closesAt, deferred, null);
+  }
+
+  public ClusterRollout withRefresh(MachineRefresh next) {
+    return new ClusterRollout(change, waiting, admitted, closed, closesAt, deferred, next);
+  }
+
+  /** The pending refresh, if it is the only change, or runs while the other one waits. */
+  public Optional<MachineRefresh> findLeadingRefresh() {
+    return Optional.ofNullable(refresh)
+        .filter(due -> due.change() != null)
+        .filter(due -> change == null || (waiting != null && due.open()));
+  }
+
+  /**
+   * The state with the {@link #findLeadingRefresh leading refresh} as its change, for readers of
+   * one change.
+   */
+  public ClusterRollout inFront() {
+    return findLeadingRefresh()
+        .map(
+            due ->
+                new ClusterRollout(
+                    new PendingChange(
+                        due.change(),
+                        due.machines(),
+                        "",
+                        due.reverting(),
+                        PendingChange.Cause.Refresh),
+                    due.waiting(),
+                    List.of(),
+                    !due.open(),
+                    due.closesAt(),
+                    null,
+                    due))
+        .orElse(this);
   }
 
   /** Empty for a Cluster that nothing holds. */

@@ -17,7 +17,11 @@ public record PendingChange(
     /** A user has edited a spec, or has asked for a restart. */
     Edit,
     /** A CredentialRotation. All its phases are one change. */
-    Rotation
+    Rotation,
+    /**
+     * A {@link MachineRefresh}. Only {@link ClusterRollout#inFront} has it, and it is never stored.
+     */
+    Refresh
   }
 
   public PendingChange {
@@ -31,5 +35,9 @@ public record PendingChange(
 
   public boolean rotates() {
     return cause == Cause.Rotation;
+  }
+
+  public boolean refreshes() {
+    return cause == Cause.Refresh;
   }
 }

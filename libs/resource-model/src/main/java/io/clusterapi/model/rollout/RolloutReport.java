@@ -1,6 +1,7 @@
 package io.clusterapi.model.rollout;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
@@ -18,6 +19,8 @@ import java.util.Optional;
  * @param returning whether it goes back to its origin
  * @param rotation null unless a CredentialRotation outdates its Machines. The other fields describe
  *     the edit.
+ * @param refresh null unless the Cluster's policy may order a {@link MachineRefresh}, and the owner
+ *     could follow it
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RolloutReport(
@@ -30,13 +33,25 @@ public record RolloutReport(
     String origin,
     boolean begun,
     boolean returning,
-    Rotation rotation) {
+    Rotation rotation,
+    Refresh refresh) {
   /**
    * The Machines that a CredentialRotation outdates.
    *
    * @param change the id of the rotation's change, which is also its token
    */
   public record Rotation(String change, State state, int machines) {}
+
+  /**
+   * @param oldest when the oldest Machine was created; null without Machines
+   * @param order the id of the order that the state refers to; null for none
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Refresh(Instant oldest, String order, State state) {
+    public Refresh in(State next) {
+      return new Refresh(oldest, order, next);
+    }
+  }
 
   public enum State {
     Done,
@@ -65,12 +80,17 @@ public record RolloutReport(
       String origin,
       boolean begun,
       boolean returning) {
-    this(state, target, restart, machines, version, heldAt, origin, begun, returning, null);
+    this(state, target, restart, machines, version, heldAt, origin, begun, returning, null, null);
   }
 
   public RolloutReport withRotation(Rotation due) {
     return new RolloutReport(
-        state, target, restart, machines, version, heldAt, origin, begun, returning, due);
+        state, target, restart, machines, version, heldAt, origin, begun, returning, due, refresh);
+  }
+
+  public RolloutReport withRefresh(Refresh due) {
+    return new RolloutReport(
+        state, target, restart, machines, version, heldAt, origin, begun, returning, rotation, due);
   }
 
   public static Optional<RolloutReport> of(Map<String, String> annotations) {
@@ -80,5 +100,15 @@ public record RolloutReport(
 
   public boolean pending() {
     return state != State.Done;
+  }
+
+  /** Whether an edit, a rotation or a refresh is unfinished. */
+  public boolean hasWork() {
+    return pending() || rotation != null || (refresh != null && refresh.state != State.Done);
+  }
+
+  /** Whether a refresh may begin to replace a Machine. */
+  public boolean refreshMoves() {
+    return refresh != null && refresh.state.moves();
   }
 }

@@ -73,6 +73,7 @@ public record RolloutStates(Map<String, OfCluster> clusters, Map<String, OfPolic
       String state = cluster.at("/metadata/annotations").path(RolloutAnnotations.STATE).asText();
       RolloutWait waiting =
           ClusterRollout.of(state.isEmpty() ? null : Map.of(RolloutAnnotations.STATE, state))
+              .map(ClusterRollout::inFront)
               .map(ClusterRollout::waiting)
               .orElse(null);
       boolean unfinished = own.state() != Standing.State.UpToDate || isUnplanned(cluster);

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** What the spec of a RolloutPolicy means: its Clusters, and its values with their defaults. */
 public final class Rollouts {
@@ -87,6 +88,22 @@ public final class Rollouts {
 
   public static Duration deadline(RolloutPolicySpec spec) {
     return duration(spec.progressDeadline, Duration.ofHours(2));
+  }
+
+  public static Optional<Duration> maxMachineAge(RolloutPolicySpec spec) {
+    return Optional.ofNullable(duration(spec.maxMachineAge, null));
+  }
+
+  public static boolean pinsImages(RolloutPolicySpec spec) {
+    return spec.images != null && Boolean.TRUE.equals(spec.images.pin);
+  }
+
+  public static boolean holdsImages(RolloutPolicySpec spec) {
+    return pinsImages(spec) && Boolean.TRUE.equals(spec.images.hold);
+  }
+
+  public static Set<String> skippedImages(RolloutPolicySpec spec) {
+    return pinsImages(spec) && spec.images.skip != null ? Set.copyOf(spec.images.skip) : Set.of();
   }
 
   /** The status that each condition of a healthy Cluster has, by type. */

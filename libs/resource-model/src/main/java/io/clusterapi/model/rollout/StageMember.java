@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.clusterapi.model.Groups;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -112,6 +113,40 @@ public final class StageMember {
   public Deferred deferred;
 
   public record Deferred(String change, Instant pendingSince) {}
+
+  /** Null unless the policy sets a maximum age or pins images. */
+  public RefreshMember refresh;
+
+  /** Whether this is the {@link RefreshMember#turn} of a Cluster. */
+  @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+  public boolean refreshing;
+
+  static StageMember ofRefresh() {
+    StageMember turn = new StageMember();
+    turn.refreshing = true;
+    return turn;
+  }
+
+  /** The turn that belongs to the change of {@link ClusterRollout#inFront}. */
+  public static StageMember of(ObjectMeta cluster, ClusterRollout inFront) {
+    StageMember member = of(cluster).orElseGet(StageMember::new);
+    if (member.refresh == null || inFront.change() == null || !inFront.change().refreshes()) {
+      return member;
+    }
+    member.refresh.turn.stages = member.stages;
+    member.refresh.turn.named = member.named;
+    return member.refresh.turn;
+  }
+
+  /** Runs or stops the clock. The deadline counts only the time in which the Cluster may act. */
+  public void runClock(boolean running, Instant now) {
+    if (running && stoppedAt != null) {
+      startedAt = startedAt.plus(Duration.between(stoppedAt, now));
+      stoppedAt = null;
+    } else if (!running && begun != null && stoppedAt == null) {
+      stoppedAt = now;
+    }
+  }
 
   /** Empty for a Cluster without a policy. */
   public static Optional<StageMember> of(ObjectMeta cluster) {

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  * @param message what it waits for, or why it failed
  * @param rotating whether the change is a CredentialRotation
  * @param deferred the id of the edit that waits behind that rotation
+ * @param cause why a refresh replaces the Machines, as in {@link MachineRefresh#cause}
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Standing(
@@ -35,7 +36,8 @@ public record Standing(
     String version,
     String message,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean rotating,
-    String deferred) {
+    String deferred,
+    String cause) {
 
   /** The JSON form omits empty texts. */
   public Standing {
@@ -45,6 +47,7 @@ public record Standing(
     version = Objects.toString(version, "");
     message = Objects.toString(message, "");
     deferred = Objects.toString(deferred, "");
+    cause = Objects.toString(cause, "");
   }
 
   /** From the most to the least urgent. The names are those of the output. */
@@ -63,8 +66,8 @@ public record Standing(
   public static Standing of(JsonNode cluster) {
     ObjectMeta metadata = Mapper.value(cluster.path("metadata"), ObjectMeta.class);
     ClusterRollout rollout =
-        ClusterRollout.of(metadata.getAnnotations()).orElse(ClusterRollout.IDLE);
-    StageMember member = StageMember.of(metadata).orElseGet(StageMember::new);
+        ClusterRollout.of(metadata.getAnnotations()).orElse(ClusterRollout.IDLE).inFront();
+    StageMember member = StageMember.of(metadata, rollout);
     String policy = member.stages.size() == 1 ? member.stages.keySet().iterator().next() : "";
     Optional<PendingChange> change = Optional.ofNullable(rollout.change());
     State state = stateOf(cluster, rollout, member);
@@ -80,7 +83,8 @@ public record Standing(
         change.map(PendingChange::version).orElse(""),
         rollout.waiting() == null ? "" : rollout.waiting().message(),
         change.filter(PendingChange::rotates).isPresent(),
-        rollout.deferred() != null && rollout.closed() ? rollout.deferred().id() : "");
+        rollout.deferred() != null && rollout.closed() ? rollout.deferred().id() : "",
+        change.filter(PendingChange::refreshes).map(any -> rollout.refresh().cause()).orElse(""));
   }
 
   /** Adds what only its policy knows: a skip or a problem. */
@@ -107,6 +111,9 @@ public record Standing(
     if (rotating) {
       return "a rotation of credentials";
     }
+    if (!cause.isEmpty()) {
+      return "a replacement of " + amount + " " + cause;
+    }
     return version.isEmpty()
         ? "a change of " + amount
         : "an upgrade of " + amount + " to " + version;
@@ -127,7 +134,7 @@ public record Standing(
 
   private Standing in(State other, String why) {
     return new Standing(
-        cluster, policy, stage, other, change, machines, version, why, rotating, deferred);
+        cluster, policy, stage, other, change, machines, version, why, rotating, deferred, cause);
   }
 
   private static State stateOf(RolloutPolicyStatus.Problem problem) {

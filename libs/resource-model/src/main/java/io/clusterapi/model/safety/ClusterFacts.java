@@ -96,6 +96,7 @@ final class ClusterFacts {
         Optional.ofNullable(
                 cluster.at("/metadata/annotations").path(RolloutAnnotations.STATE).textValue())
             .flatMap(state -> ClusterRollout.of(Map.of(RolloutAnnotations.STATE, state)))
+            .map(ClusterRollout::inFront)
             .filter(state -> state.waiting() != null && state.change() != null);
   }
 

@@ -50,8 +50,9 @@ final class RolloutWaits {
       }
     }
     this.metadata = Mapper.value(own, ObjectMeta.class);
-    this.rollout = ClusterRollout.of(metadata.getAnnotations()).orElse(ClusterRollout.IDLE);
-    this.member = StageMember.of(metadata).orElseGet(StageMember::new);
+    this.rollout =
+        ClusterRollout.of(metadata.getAnnotations()).orElse(ClusterRollout.IDLE).inFront();
+    this.member = StageMember.of(metadata, rollout);
     this.policyKey =
         member.stages.keySet().stream()
             .filter(key -> member.stages.size() == 1 && key.contains("/"))
@@ -372,7 +373,12 @@ final class RolloutWaits {
             PreflightWaiver.ANNOTATION + "=all" + (version.isEmpty() ? "" : "@" + version));
   }
 
-  private static String describe(PendingChange change) {
+  private String describe(PendingChange change) {
+    if (change.refreshes()) {
+      return "The replacement of %d machine%s %s"
+          .formatted(
+              change.machines(), change.machines() == 1 ? "" : "s", rollout.refresh().cause());
+    }
     if (change.rotates()) {
       return "The credential rotation";
     }

@@ -7,6 +7,7 @@ import io.clusterapi.model.admission.Problems;
 import io.clusterapi.model.admission.Rules;
 import io.clusterapi.model.admission.Selectors;
 import io.clusterapi.model.admission.Trees;
+import io.clusterapi.model.conversion.Durations;
 import io.clusterapi.model.rollout.RolloutControls;
 import io.clusterapi.model.rollout.Rollouts;
 import io.clusterapi.model.schema.FieldError;
@@ -21,6 +22,7 @@ import java.util.regex.Pattern;
 /** A policy needs stages that Clusters can reach, and controls that mean something. */
 public final class RolloutPolicyRules implements Rules {
   private static final Pattern PERCENT = Pattern.compile("(100|[1-9][0-9]?)%");
+  private static final Pattern AMI_ID = Pattern.compile("ami-[0-9a-f]{8,17}");
   private static final Pattern RELEASED = Pattern.compile("([a-z0-9-]+/)?[a-z0-9.-]+(=[\\w.-]+)");
   private static final Pattern SKIPPED = Pattern.compile(RELEASED.pattern() + "?");
 
@@ -40,6 +42,8 @@ public final class RolloutPolicyRules implements Rules {
     checkGates(Trees.at(object, "spec.gates"), problems);
     OperationFields.checkDuration(
         object, "spec.progressDeadline", Duration.ofSeconds(10), problems);
+    checkMaxAge(Trees.text(object, "spec.maxMachineAge"), problems);
+    checkImages(Trees.at(object, "spec.images"), problems);
     for (var annotation : Trees.at(object, "metadata.annotations").properties()) {
       JsonNode stored =
           existing
@@ -74,6 +78,45 @@ public final class RolloutPolicyRules implements Rules {
     }
     OperationFields.checkDuration(
         stage.path("soak").asText(), path + ".soak", Duration.ZERO, problems);
+  }
+
+  private static void checkMaxAge(String age, Problems problems) {
+    if (!age.isEmpty()
+        && Durations.parse(age)
+            .map(Duration::ofSeconds)
+            .filter(time -> time.toDays() >= 1 && time.toDays() <= 3650)
+            .isEmpty()) {
+      problems.invalid(
+          "spec.maxMachineAge",
+          age,
+          "must be a duration from 1d to 3650d, such as 30d. The unit m means minutes");
+    }
+  }
+
+  private static void checkImages(JsonNode images, Problems problems) {
+    JsonNode skip = images.path("skip");
+    if (!images.path("pin").asBoolean()) {
+      if (images.path("hold").asBoolean()) {
+        problems.forbidden(
+            "spec.images.hold", "holds only pinned images: set spec.images.pin to true");
+      }
+      if (!skip.isEmpty()) {
+        problems.forbidden(
+            "spec.images.skip", "skips only pinned images: set spec.images.pin to true");
+      }
+    }
+    for (int i = 0; i < skip.size(); i++) {
+      String name = skip.path(i).asText();
+      if (name.isBlank()
+          || name.length() > 255
+          || name.contains("*")
+          || AMI_ID.matcher(name).matches()) {
+        problems.invalid(
+            "spec.images.skip[" + i + "]",
+            name,
+            "must be the name of one image, as in status.images, and not an AMI ID or a pattern");
+      }
+    }
   }
 
   private static void checkGates(JsonNode gates, Problems problems) {

@@ -15,7 +15,8 @@ class RolloutPolicyRulesTest {
       """
       {"metadata":{"annotations":{"operations.clusterapi.io/paused":"true",
          "operations.clusterapi.io/skip":"shop, tenant/web=x7","operations.clusterapi.io/release-now":"db=k2"}},
-       "spec":{"progressDeadline":"2h","gates":[{"type":"Available"},{"type":"Own"}],"stages":[
+       "spec":{"maxMachineAge":"30d","images":{"pin":true,"skip":["ubuntu-7"]},
+         "progressDeadline":"2h","gates":[{"type":"Available"},{"type":"Own"}],"stages":[
          {"name":"canary","clusterSelector":{"matchLabels":{"ring":"a"}},"maxConcurrent":500,"soak":"24h"},
          {"name":"rest","clusterSelector":{},"maxConcurrent":"10%"}]}}
       """;
@@ -29,7 +30,12 @@ class RolloutPolicyRulesTest {
     "2h,1s,progressDeadline",
     "Own,Available,gates[1].type",
     "matchLabels,none,stages[0].clusterSelector",
-    "true,yes,paused]",
+    "\"true\",\"yes\",paused]",
+    "30d,30m,maxMachineAge",
+    "30d,1month,maxMachineAge",
+    "pin\":true,pin\":false,images.skip",
+    "ubuntu-7,ami-0123456789abcdef0,images.skip[0]",
+    "ubuntu-7,ubuntu-*,images.skip[0]",
     "shop,a/b/c,skip]",
     "db=k2,db,release-now]"
   })

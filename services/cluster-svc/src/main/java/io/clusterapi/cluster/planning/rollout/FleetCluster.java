@@ -82,6 +82,7 @@ public record FleetCluster(
                 .or(() -> gates.keySet().stream().map(since).max(Comparator.naturalOrder()))
                 .orElse(created),
             member.phase == StageMember.Phase.UpToDate
+                    && (member.refresh == null || member.refresh.turn.begun == null)
                 ? ""
                 : describe(conditions, findTrouble(conditions), local)));
   }
@@ -157,6 +158,27 @@ public record FleetCluster(
 
   boolean isPending() {
     return member.phase != StageMember.Phase.UpToDate;
+  }
+
+  /** The same Cluster with the turn of its refresh as its member. */
+  Optional<FleetCluster> findRefresh() {
+    return Optional.ofNullable(member.refresh)
+        .map(
+            refresh ->
+                new FleetCluster(
+                    namespace,
+                    name,
+                    labels,
+                    refresh.turn,
+                    obstacle,
+                    failedGate,
+                    healthSince,
+                    trouble));
+  }
+
+  /** Whether the pending change has yet to begin. */
+  boolean isNew() {
+    return !member.change.equals(member.begun);
   }
 
   /** Differs for each change, also for the same edit after a revert. */

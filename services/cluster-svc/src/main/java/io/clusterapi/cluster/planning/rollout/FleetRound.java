@@ -4,6 +4,7 @@ import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.model.operations.RolloutPolicy;
 import io.clusterapi.model.operations.RolloutPolicyStatus;
 import io.clusterapi.model.operations.RolloutPolicyStatus.Permit;
+import io.clusterapi.model.rollout.RefreshMember;
 import io.clusterapi.model.rollout.RolloutControls;
 import io.clusterapi.model.rollout.Rollouts;
 import io.clusterapi.model.rollout.StageMember;
@@ -24,6 +25,7 @@ final class FleetRound {
   private final ResourcePlan.Builder<RolloutPolicy> plan;
   private final Instant now;
   private final Duration deadline;
+  private final Duration longestSoak;
   private final Instant rolloutStart;
   private final Set<String> skips;
   private final Set<String> releases;
@@ -35,6 +37,11 @@ final class FleetRound {
     this.plan = plan;
     this.now = now;
     this.deadline = Rollouts.deadline(policy.getSpec());
+    this.longestSoak =
+        policy.getSpec().stages.stream()
+            .map(Rollouts::soak)
+            .max(Duration::compareTo)
+            .orElse(Duration.ZERO);
     RolloutPolicyStatus status = policy.getStatus();
     this.rolloutStart =
         status.startedAt == null || status.finishedAt != null
@@ -63,6 +70,14 @@ final class FleetRound {
     plan.because(new Note(reason, message));
   }
 
+  Instant now() {
+    return now;
+  }
+
+  void wakeAt(Instant time) {
+    plan.wakeAt(time);
+  }
+
   /** If the time has not come, the policy is planned again then. */
   boolean hasCome(Instant time) {
     if (now.isBefore(time)) {
@@ -74,7 +89,7 @@ final class FleetRound {
   /** A permit stays until its Cluster shows that it can no longer use it. */
   void keepPermit(FleetCluster cluster) {
     Permit permit = stored.get(cluster.key());
-    if (permit == null) {
+    if (permit == null || !isFor(permit, cluster)) {
       return;
     }
     if (cluster.member().ticket.equals(permit.ticket)) {
@@ -82,6 +97,11 @@ final class FleetRound {
     } else if (!cluster.isPending() && wasChanged(cluster)) {
       note(StageReason.ClusterUpdated, name(cluster) + " is up to date");
     }
+  }
+
+  /** A Cluster has one permit, either for its refresh or for its other change. */
+  private static boolean isFor(Permit permit, FleetCluster cluster) {
+    return Boolean.TRUE.equals(permit.refresh) == cluster.member().refreshing;
   }
 
   void grant(FleetCluster cluster, String stage, String because) {
@@ -92,7 +112,9 @@ final class FleetRound {
     permit.change = cluster.member().change;
     permit.ticket = cluster.member().ticket;
     permit.grantedAt = now.toString();
-    permit.repair = isDamaged(cluster) && cluster.mayCure() ? true : null;
+    permit.repair =
+        (isDamaged(cluster) && cluster.mayCure()) || curesRefresh(cluster) ? true : null;
+    permit.refresh = cluster.member().refreshing ? true : null;
     permits.put(cluster.key(), permit);
     note(
         StageReason.Permitted,
@@ -100,7 +122,15 @@ final class FleetRound {
             .formatted(name(cluster), stage, permit.change, because));
   }
 
-  boolean isSkipped(FleetCluster cluster) {
+  /** A skip of the change that broke a Cluster also keeps it from holding up the other kind. */
+  boolean isSkipped(FleetCluster cluster, Optional<FleetCluster> other) {
+    return isSkipped(cluster)
+        || (!cluster.isPending()
+            && !cluster.isHealthy()
+            && other.filter(this::isSkipped).isPresent());
+  }
+
+  private boolean isSkipped(FleetCluster cluster) {
     return RolloutControls.isSkipped(skips, cluster.key(), cluster.member().change);
   }
 
@@ -110,8 +140,41 @@ final class FleetRound {
 
   /** Whether it may be replacing Machines. A revert does so without a permit. */
   boolean isActive(FleetCluster cluster) {
-    return permits.containsKey(cluster.key())
+    Permit permit = permits.get(cluster.key());
+    return (permit != null && isFor(permit, cluster))
         || cluster.member().phase == StageMember.Phase.Rolling;
+  }
+
+  boolean isRefreshing(FleetCluster cluster) {
+    return cluster.findRefresh().filter(turn -> !isSkipped(turn) && isActive(turn)).isPresent();
+  }
+
+  boolean hasRefreshFailed(FleetCluster cluster) {
+    return cluster.findRefresh().flatMap(this::findFailure).isPresent();
+  }
+
+  /** Whether the pending edit was made after a refresh that has failed. */
+  boolean curesRefresh(FleetCluster cluster) {
+    StageMember member = cluster.member();
+    return !member.rotating
+        && hasRefreshFailed(cluster)
+        && member.refresh.beganAt != null
+        && member.pendingSince.isAfter(member.refresh.beganAt);
+  }
+
+  /**
+   * Since when a healthy Cluster counts as healthy for a soak time. Workloads move while Machines
+   * are replaced for their age, and in a large stage that would restart every soak time.
+   */
+  Instant findSoakStart(FleetCluster cluster) {
+    RefreshMember refresh = cluster.member().refresh;
+    Instant since = cluster.healthSince();
+    boolean byRefresh =
+        refresh != null
+            && refresh.beganForAge
+            && !since.isBefore(refresh.beganAt)
+            && since.isBefore(refresh.beganAt.plus(deadline));
+    return byRefresh ? Instant.MIN : since;
   }
 
   /** Whether it has a permit that it has not begun to use. */
@@ -122,6 +185,15 @@ final class FleetRound {
   /** Whether the running rollout has touched its Machines. */
   boolean wasChanged(FleetCluster cluster) {
     StageMember member = cluster.member();
+    if (member.refreshing) {
+      // Refreshes have no common start. One is to blame for what breaks until its soak time is
+      // over.
+      return member.begun != null
+          || (member.finishedAt != null
+              && cluster
+                  .healthSince()
+                  .isBefore(member.finishedAt.plus(longestSoak).plus(deadline)));
+    }
     return member.begun != null
         || (member.finishedAt != null && !member.finishedAt.isBefore(rolloutStart));
   }

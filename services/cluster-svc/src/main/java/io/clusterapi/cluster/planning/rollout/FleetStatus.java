@@ -26,10 +26,16 @@ final class FleetStatus {
   private final RolloutPolicy policy;
   private final RolloutPolicyStatus status;
   private final List<StageRound> stages;
+  private final List<StageRefresh> refreshes;
+
+  /** Of edits and rotations. */
   private final List<Problem> failures;
+
   private final Instant now;
 
-  FleetStatus(FleetRound round, List<StageRound> stages, Instant now) {
+  FleetStatus(
+      FleetRound round, List<StageRound> stages, List<StageRefresh> refreshes, Instant now) {
+    this.refreshes = refreshes;
     this.round = round;
     this.policy = round.policy();
     this.status = policy.getStatus();
@@ -57,27 +63,31 @@ final class FleetStatus {
 
   /** Call it after the stages are planned. */
   void write() {
-    if (isRunning()) {
+    // Refreshes never end in a large fleet, so the rollout's start and end are those of the edits.
+    Progress edits = findEnrolling().orElseGet(() -> judge(findCurrent(), failures, isStopped()));
+    refreshes.forEach(StageRefresh::show);
+    if (isRunning() || refreshes.stream().anyMatch(StageRefresh::hasPending)) {
       stages.forEach(stage -> notePhase(stage.status()));
     }
-    Optional<StageRound> current =
-        IntStream.range(0, stages.size())
-            .filter(this::isUnfinished)
-            .mapToObj(stages::get)
-            .findFirst();
+    Optional<StageRound> current = findCurrent();
+    List<Problem> all =
+        Stream.concat(failures.stream(), refreshes.stream().flatMap(StageRefresh::failures))
+            .toList();
+    boolean stopped = isStopped() || refreshes.stream().anyMatch(StageRefresh::isStopped);
+    status.images = StageImages.toStatus(refreshes.stream().map(StageRefresh::images).toList());
     status.currentStage = current.map(stage -> stage.status().name).orElse(null);
     status.stages = stages.stream().map(StageRound::status).toList();
     status.permits = round.permits().isEmpty() ? null : round.permits();
-    writeProblems();
-    Progress progress = findEnrolling().orElseGet(() -> judge(current));
+    writeProblems(all);
+    Progress progress = findEnrolling().orElseGet(() -> judge(current, all, stopped));
     if (hasFailed(progress) != hasFailed(Progress.of(status))) {
       round.note(
           hasFailed(progress) ? StageReason.RolloutFailed : StageReason.RolloutContinued,
           progress.message());
     }
-    if (isRunning() && progress.isReady()) {
+    if (isRunning() && edits.isReady()) {
       status.finishedAt = now.toString();
-      round.note(StageReason.RolloutCompleted, progress.message());
+      round.note(StageReason.RolloutCompleted, edits.message());
     }
     progress.writeTo(status, policy, now);
     writePaused();
@@ -113,6 +123,13 @@ final class FleetStatus {
     return status.startedAt != null && status.finishedAt == null;
   }
 
+  private Optional<StageRound> findCurrent() {
+    return IntStream.range(0, stages.size())
+        .filter(this::isUnfinished)
+        .mapToObj(stages::get)
+        .findFirst();
+  }
+
   private boolean isUnfinished(int index) {
     Phase phase = Phase.valueOf(stages.get(index).status().phase);
     return phase == Phase.Empty ? isAwaited(index) : phase != Phase.Complete;
@@ -136,12 +153,19 @@ final class FleetStatus {
                     round.name(cluster) + " is not under the policy's control yet"));
   }
 
-  private Progress judge(Optional<StageRound> current) {
-    if (isStopped() || (current.isEmpty() && !failures.isEmpty())) {
+  private Progress judge(Optional<StageRound> current, List<Problem> failures, boolean stopped) {
+    if (stopped || (current.isEmpty() && !failures.isEmpty())) {
       return Progress.stalled(
           StageReason.RolloutFailed.name(),
-          "stopped in stage %s: %s. Revert or correct the edit, or skip the Cluster"
-              .formatted(failures.get(0).stage, StageRound.describe(failures.get(0))));
+          "stopped in stage %s: %s. %s, or skip the Cluster"
+              .formatted(
+                  failures.get(0).stage,
+                  StageRound.describe(failures.get(0)),
+                  !this.failures.isEmpty()
+                      ? "Revert or correct the edit"
+                      : Rollouts.pinsImages(policy.getSpec())
+                          ? "Fix the cause, add a bad image to spec.images.skip"
+                          : "Fix the cause"));
     }
     if (current.isEmpty()) {
       return Progress.ready(
@@ -170,14 +194,20 @@ final class FleetStatus {
     }
   }
 
-  private void writeProblems() {
+  private void writeProblems(List<Problem> failures) {
     Function<Problem, String> id =
         problem -> problem.namespace + "/" + problem.name + " " + problem.reason;
     List<String> known =
         status.problems == null ? List.of() : status.problems.stream().map(id).toList();
     List<Problem> problems =
         Stream.concat(
-                failures.stream(), stages.stream().flatMap(stage -> stage.findings().stream()))
+                failures.stream(),
+                stages.stream()
+                    .flatMap(stage -> stage.findings().stream())
+                    .filter(
+                        finding ->
+                            failures.stream()
+                                .noneMatch(failure -> id.apply(failure).equals(id.apply(finding)))))
             .limit(MOST_PROBLEMS)
             .toList();
     problems.stream()

@@ -20,7 +20,6 @@ import io.clusterapi.planning.Reason;
 import io.clusterapi.topology.plan.ClassInUse;
 import io.clusterapi.topology.plan.TemplateKey;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
@@ -189,7 +188,7 @@ final class PermitStep {
         begin(change);
       }
     }
-    runClock(wait.isEmpty() && open);
+    member.runClock(wait.isEmpty() && open, now);
     return wait;
   }
 
@@ -233,9 +232,7 @@ final class PermitStep {
       return conflict.or(this::waitForPermit);
     }
     if (member.phase == Phase.Rolling) {
-      return answer.paused()
-          ? waitFor(StageReason.Paused, "waits until RolloutPolicy " + policy() + " is resumed")
-          : Optional.empty();
+      return answer.paused() ? waitForResume(member) : Optional.empty();
     }
     if (!open || answer.paused()) {
       endTurn(Phase.Held);
@@ -302,16 +299,6 @@ final class PermitStep {
     return waitFor(StageReason.PreflightFailed, member.message);
   }
 
-  /** The deadline counts only the time in which the Cluster may act. */
-  private void runClock(boolean running) {
-    if (running && member.stoppedAt != null) {
-      member.startedAt = member.startedAt.plus(Duration.between(member.stoppedAt, now));
-      member.stoppedAt = null;
-    } else if (!running && member.begun != null && member.stoppedAt == null) {
-      member.stoppedAt = now;
-    }
-  }
-
   private void endTurn(Phase next) {
     member.phase = next;
     member.message = "";
@@ -323,16 +310,27 @@ final class PermitStep {
   }
 
   private Optional<RolloutWait> waitForPermit() {
-    String turn =
-        "waits for its turn in stage %s of RolloutPolicy %s"
-            .formatted(member.stages.get(policy()), policy());
-    String window =
-        member.opensAt == null ? "" : ", and for its maintenance window at " + member.opensAt;
-    return Optional.of(
-        new RolloutWait(StageReason.WaitingForPermit.name(), turn + window, member.opensAt));
+    return waitForPermit(member, member.opensAt);
   }
 
-  private String policy() {
+  /**
+   * @param opensAt null while the window is open
+   */
+  static Optional<RolloutWait> waitForPermit(StageMember member, Instant opensAt) {
+    String turn =
+        "waits for its turn in stage %s of RolloutPolicy %s"
+            .formatted(member.stages.get(policy(member)), policy(member));
+    String window = opensAt == null ? "" : ", and for its maintenance window at " + opensAt;
+    return Optional.of(
+        new RolloutWait(StageReason.WaitingForPermit.name(), turn + window, opensAt));
+  }
+
+  static Optional<RolloutWait> waitForResume(StageMember member) {
+    return waitFor(
+        StageReason.Paused, "waits until RolloutPolicy " + policy(member) + " is resumed");
+  }
+
+  private static String policy(StageMember member) {
     return member.stages.keySet().iterator().next();
   }
 

@@ -23,6 +23,7 @@ import java.util.TreeMap;
  * @param ticket of its permit; empty without one
  * @param paused false without a permit, so that a pause wakes no held Cluster
  * @param released the id of the change that a user has released; empty for none
+ * @param refresh empty unless the policy sets a maximum age or pins images
  */
 record PolicyAnswer(
     Optional<String> named,
@@ -30,7 +31,8 @@ record PolicyAnswer(
     Optional<String> ticket,
     boolean repair,
     boolean paused,
-    Optional<String> released) {
+    Optional<String> released,
+    Optional<RefreshRules> refresh) {
   static PolicyAnswer ask(Cluster cluster, ClusterSnapshot snapshot) {
     ObjectMeta own = cluster.getMetadata();
     Optional<String> named =
@@ -53,6 +55,7 @@ record PolicyAnswer(
     Optional<RolloutPolicyStatus.Permit> permit = Optional.empty();
     boolean paused = false;
     Optional<String> released = Optional.empty();
+    Optional<RefreshRules> refresh = Optional.empty();
     String entry = Rollouts.key(cluster) + "=";
     for (RolloutPolicy policy : policies) {
       Optional<RolloutPolicySpec.Stage> stage = Rollouts.findStage(policy, cluster, named);
@@ -65,6 +68,7 @@ record PolicyAnswer(
                         cluster.getName().equals(one.name)
                             && cluster.getNamespace().equals(one.namespace))
                 .findFirst();
+        refresh = RefreshRules.of(policy, stage.get());
         paused = permit.isPresent() && RolloutControls.isPaused(policy);
         released =
             RolloutControls.releases(policy).stream()
@@ -79,7 +83,8 @@ record PolicyAnswer(
         permit.map(one -> one.ticket),
         permit.map(one -> one.repair).orElse(false),
         paused,
-        released);
+        released,
+        refresh);
   }
 
   boolean governs() {

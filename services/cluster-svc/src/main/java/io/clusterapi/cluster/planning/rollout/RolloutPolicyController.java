@@ -87,7 +87,9 @@ public final class RolloutPolicyController implements Controller<RolloutPolicy> 
     memory.skips().stream()
         .filter(entry -> !before.skips().contains(entry))
         .forEach(entry -> round.note(StageReason.Skipped, "the rollout skips " + entry));
-    FleetStatus status = new FleetStatus(round, stages, now);
+    List<StageRefresh> refreshes = new ArrayList<>();
+    stages.forEach(stage -> refreshes.add(new StageRefresh(stage, round, refreshes)));
+    FleetStatus status = new FleetStatus(round, stages, refreshes, now);
     status.noteStart();
     Optional<String> blocker = Optional.empty();
     List<StageProof> proofs = new ArrayList<>();
@@ -105,6 +107,15 @@ public final class RolloutPolicyController implements Controller<RolloutPolicy> 
       } else {
         blocker = blocker.or(() -> Optional.of(name));
       }
+    }
+    AgeBudget budget =
+        new AgeBudget(stages.stream().flatMap(stage -> stage.all().stream()).toList(), round);
+    for (int i = 0; i < stages.size(); i++) {
+      String name = stages.get(i).status().name;
+      memory
+          .approved()
+          .get(name)
+          .addAll(refreshes.get(i).plan(before.approved().getOrDefault(name, Set.of()), budget));
     }
     status.write();
     plan.effect(new Effect.Remember(policy, memory));

@@ -14,6 +14,7 @@ import io.clusterapi.model.core.ClusterStatus;
 import io.clusterapi.model.feature.Features;
 import io.clusterapi.model.operations.MaintenanceWindow;
 import io.clusterapi.model.rollout.ClusterRollout;
+import io.clusterapi.model.rollout.MachineRefresh;
 import io.clusterapi.model.rollout.MaintenanceCalendar;
 import io.clusterapi.model.rollout.PendingChange;
 import io.clusterapi.model.rollout.RolloutAnnotations;
@@ -91,6 +92,11 @@ public final class RolloutStep {
     // This plan may have found the control plane initialized.
     mark();
     ClusterMemory next = advance(memory);
+    Optional<MachineRefresh> refresh =
+        RefreshStep.plan(cluster, snapshot, plan, before.refresh(), calendar, this::findWindowWait);
+    refresh
+        .flatMap(due -> stateOf(cluster).map(state -> state.withRefresh(due)))
+        .ifPresent(state -> RolloutAnnotations.write(cluster, RolloutAnnotations.STATE, state));
     if (cluster.getSpec().topology != null && !stateOf(cluster).equals(readByTopology)) {
       // An object's own change does not plan it again.
       plan.wakeAt(snapshot.now());
@@ -287,6 +293,21 @@ public final class RolloutStep {
    */
   public static Condition show(Cluster cluster, Condition reported) {
     ClusterRollout state = stateOf(cluster).orElse(ClusterRollout.IDLE);
+    Optional<MachineRefresh> refresh =
+        Optional.ofNullable(state.refresh()).filter(due -> due.change() != null);
+    Condition shown = showEdit(state, reported);
+    if (refresh.isEmpty()) {
+      return shown;
+    }
+    boolean rolls = shown.getStatus().equals(Conditions.TRUE);
+    String message = refresh.get().describe().orElseThrow();
+    String all = rolls || state.change() != null ? shown.getMessage() + "\n" + message : message;
+    return rolls || refresh.get().waiting() == null
+        ? Conditions.of(reported.getType(), true, reported.getType(), all)
+        : Conditions.of(reported.getType(), false, RolloutWait.CONDITION_REASON, all);
+  }
+
+  private static Condition showEdit(ClusterRollout state, Condition reported) {
     boolean active = reported.getStatus().equals(Conditions.TRUE);
     if (state.change() == null || (active && state.describeEditWait().isEmpty())) {
       return reported;

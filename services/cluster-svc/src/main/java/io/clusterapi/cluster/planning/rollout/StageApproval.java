@@ -114,16 +114,23 @@ final class StageApproval {
     return asking.isEmpty() ? Optional.empty() : Optional.of(idOf(asking));
   }
 
+  boolean asksForRotation() {
+    return !asking.isEmpty() && asking.get(0).member().rotating;
+  }
+
   /** The stage's message while it has an {@link #findId id to approve}. */
   String describeWait() {
     return "waits for the approval of "
         + describe(asking)
-        + (asking.get(0).member().rotating
+        + (asksForRotation()
             ? ", which rotates credentials"
-            : missedCorrection
-                .map(
-                    cluster ->
-                        ", which is older than the revert or correction of " + round.name(cluster))
-                .orElse(""));
+            : asking.get(0).member().refreshing
+                ? ", which replaces Machines for their age or image"
+                : missedCorrection
+                    .map(
+                        cluster ->
+                            ", which is older than the revert or correction of "
+                                + round.name(cluster))
+                    .orElse(""));
   }
 }

@@ -19,6 +19,7 @@ enum StageReason implements Reason {
   Skipped,
   Permitted,
   ClusterUpdated,
+  ImageProved,
   StageEmpty,
   StageWaiting,
   AwaitingApproval,

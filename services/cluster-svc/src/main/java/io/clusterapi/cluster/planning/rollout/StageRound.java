@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 final class StageRound {
   private final RolloutPolicySpec.Stage spec;
   private final FleetRound round;
+  private final List<FleetCluster> all;
   private final List<FleetCluster> clusters;
   private final RolloutPolicyStatus.Stage status = new RolloutPolicyStatus.Stage();
   private final Map<String, Problem> failures = new TreeMap<>();
@@ -56,7 +57,9 @@ final class StageRound {
     this.approval = new StageApproval(spec, round, idsAreUnique);
     this.spec = spec;
     this.round = round;
-    this.clusters = all.stream().filter(cluster -> !round.isSkipped(cluster)).toList();
+    this.all = all;
+    this.clusters =
+        all.stream().filter(cluster -> !round.isSkipped(cluster, cluster.findRefresh())).toList();
     this.rotates = clusters.stream().anyMatch(cluster -> cluster.member().rotating);
     status.name = spec.name;
     status.clusters = all.size();
@@ -89,6 +92,19 @@ final class StageRound {
 
   boolean hasPending() {
     return clusters.stream().anyMatch(FleetCluster::isPending);
+  }
+
+  RolloutPolicySpec.Stage spec() {
+    return spec;
+  }
+
+  /** With the skipped Clusters. */
+  List<FleetCluster> all() {
+    return all;
+  }
+
+  boolean asksForRotation() {
+    return approval.asksForRotation();
   }
 
   Stream<FleetCluster> clusters() {
@@ -164,7 +180,9 @@ final class StageRound {
     long active =
         clusters.stream()
             .filter(
-                cluster -> hasFailed(cluster) ? round.isStarting(cluster) : round.isActive(cluster))
+                cluster ->
+                    (hasFailed(cluster) ? round.isStarting(cluster) : round.isActive(cluster))
+                        || hasPlaceForRefresh(cluster))
             .count();
     long reserved =
         sound().filter(cluster -> round.isDamaged(cluster) && !round.isActive(cluster)).count();
@@ -178,26 +196,42 @@ final class StageRound {
             .toList();
     for (FleetCluster cluster : waiting) {
       boolean damaged = round.isDamaged(cluster);
-      if (active + (damaged ? 0 : reserved) >= status.limit) {
-        return;
-      }
-      if (findOwnWait(cluster).isEmpty() && (isUrgent(cluster) || isInTurn(cluster, around))) {
+      int own = hasPlaceForRefresh(cluster) ? 1 : 0;
+      if (active - own + (damaged ? 0 : reserved) < status.limit
+          && findOwnWait(cluster).isEmpty()
+          && (isUrgent(cluster) || isInTurn(cluster, around))) {
         round.grant(
             cluster,
             spec.name,
-            hasFailed(cluster) && cluster.mayCure()
+            mayCure(cluster)
                 ? "the change may fix the failure"
                 : round.isReleased(cluster) ? "it was released" : "it is its turn");
-        active++;
+        active += 1 - own;
         reserved -= damaged && !hasFailed(cluster) ? 1 : 0;
       }
     }
   }
 
+  private boolean hasPlaceForRefresh(FleetCluster cluster) {
+    return round.isRefreshing(cluster) && !round.hasRefreshFailed(cluster);
+  }
+
+  private boolean mayCure(FleetCluster cluster) {
+    return (hasFailed(cluster) && cluster.mayCure()) || round.curesRefresh(cluster);
+  }
+
+  /** Only a change that has not begun takes the permit, so that two failures do not alternate. */
+  private Optional<String> findRefreshAhead(FleetCluster cluster) {
+    boolean overtakes =
+        cluster.member().rotating
+            || (cluster.isNew() && (round.isReleased(cluster) || round.hasRefreshFailed(cluster)));
+    return round.isRefreshing(cluster) && !overtakes
+        ? Optional.of("waits until its Machines are replaced for their age or image")
+        : Optional.empty();
+  }
+
   private boolean isUrgent(FleetCluster cluster) {
-    return (hasFailed(cluster) && cluster.mayCure())
-        || round.isReleased(cluster)
-        || cluster.member().resumed;
+    return mayCure(cluster) || round.isReleased(cluster) || cluster.member().resumed;
   }
 
   /** The edits of other Clusters say nothing about a rotation, so they do not hold it. */
@@ -229,6 +263,7 @@ final class StageRound {
   private Optional<String> findOwnWait(FleetCluster cluster) {
     return findObstacle(cluster)
         .or(() -> findFinding(cluster).map(Note::message))
+        .or(() -> findRefreshAhead(cluster))
         .or(
             () ->
                 Optional.ofNullable(cluster.member().opensAt)
@@ -306,7 +341,7 @@ final class StageRound {
           Collections.max(
               List.of(
                   since,
-                  cluster.healthSince(),
+                  round.findSoakStart(cluster),
                   Objects.requireNonNullElse(cluster.member().finishedAt, since)));
     }
     Instant end = since.plus(Rollouts.soak(spec));
@@ -320,16 +355,16 @@ final class StageRound {
     }
   }
 
-  private boolean isEnrolled(FleetCluster cluster) {
+  boolean isEnrolled(FleetCluster cluster) {
     return spec.name.equals(
         cluster.member().stages.get(Rollouts.key(round.policy().getMetadata())));
   }
 
-  private boolean isRolling(FleetCluster cluster) {
+  boolean isRolling(FleetCluster cluster) {
     return round.isActive(cluster) || (!cluster.isPending() && round.isDamaged(cluster));
   }
 
-  private boolean hasFailed(FleetCluster cluster) {
+  boolean hasFailed(FleetCluster cluster) {
     return failures.containsKey(cluster.key());
   }
 
@@ -346,7 +381,7 @@ final class StageRound {
     status.message = message;
   }
 
-  private Problem problem(FleetCluster cluster, Note why) {
+  Problem problem(FleetCluster cluster, Note why) {
     Problem problem = new Problem();
     problem.namespace = cluster.namespace();
     problem.name = cluster.name();

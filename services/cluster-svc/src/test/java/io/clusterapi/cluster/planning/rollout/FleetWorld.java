@@ -36,6 +36,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * A policy and its Clusters under the real planners. Each side reads the other at random moments,
@@ -51,6 +52,10 @@ final class FleetWorld {
   final TestCluster shared = new TestCluster(new ClusterService(), "default", "");
   final Map<String, Member> members = new TreeMap<>();
   final List<String> events = new ArrayList<>();
+
+  /** The images of the cloud, newest first. */
+  final List<String> images = new ArrayList<>();
+
   private final Random random;
   private Optional<Instant> wake = Optional.empty();
   private boolean outdated = true;
@@ -65,6 +70,12 @@ final class FleetWorld {
     String replacing;
     boolean touched;
     int wakes;
+    final Meta meta = ClusterWorld.meta("MachineDeployment", "md");
+
+    /** Null unless the test has added them. */
+    AgingWorkers workers;
+
+    private Optional<Instant> wake = Optional.empty();
     private boolean available = true;
 
     private Member(String name) {
@@ -128,7 +139,7 @@ final class FleetWorld {
     private boolean plan() {
       boolean back = replacing != null && wanted.equals(runs);
       State state = wanted.equals(replacing) ? State.Rolling : isDone() ? State.Done : State.Held;
-      Meta meta = ClusterWorld.meta("MachineDeployment", "md");
+
       meta.setAnnotations(
           Map.of(
               RolloutAnnotations.REPORT,
@@ -138,7 +149,12 @@ final class FleetWorld {
                   .toString()));
       world.cluster.publish(
           MachineDeploymentDesired.newBuilder().setMeta(meta).setReplicas(1).build());
-      boolean changed = !world.reconcile().isIdle();
+      if (workers != null) {
+        workers.report();
+      }
+      TestCluster.Reconciliation planned = world.reconcile();
+      wake = planned.nextWake().filter(time -> workers != null && time.isAfter(shared.now()));
+      boolean changed = !planned.isIdle();
       assertThat(world.cluster.faults()).isEmpty();
       outdated |= changed;
       return changed;
@@ -190,6 +206,17 @@ final class FleetWorld {
     pass(Duration.ofDays(1));
   }
 
+  void addAgingWorkers(String image) {
+    images.add(image);
+    members.values().forEach(member -> member.workers = new AgingWorkers(member, images));
+    settle();
+  }
+
+  void publish(String image) {
+    images.add(0, image);
+    settle();
+  }
+
   RolloutPolicy policy() {
     return shared.get(RolloutPolicy.class, "fleet");
   }
@@ -233,7 +260,12 @@ final class FleetWorld {
   void pass(Duration time) {
     Instant end = shared.now().plus(time);
     while (shared.now().isBefore(end)) {
-      Instant next = wake.filter(end::isAfter).orElse(end);
+      Instant next =
+          Stream.concat(
+                  wake.stream(), members.values().stream().flatMap(member -> member.wake.stream()))
+              .filter(end::isAfter)
+              .min(Instant::compareTo)
+              .orElse(end);
       Duration step = Duration.between(shared.now(), next);
       shared.advance(step);
       members.values().forEach(member -> member.world.cluster.advance(step));
@@ -249,6 +281,9 @@ final class FleetWorld {
           actors.add(new Actor(name + " reads", member::readPolicy));
           actors.add(new Actor(name + " plans", member::plan));
           actors.add(new Actor(name + " replaces", member::replace));
+          if (member.workers != null) {
+            actors.add(new Actor(name + " refreshes", member.workers::replace));
+          }
         });
     new FixedPoint(actors, this::checkLimits, 20_000).run(random.nextLong());
   }

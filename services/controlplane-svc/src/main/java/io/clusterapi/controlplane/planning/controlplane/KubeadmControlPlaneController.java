@@ -41,6 +41,7 @@ import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.Obstacles;
 import io.clusterapi.loop.plan.PlanningScope;
+import io.clusterapi.loop.plan.RefreshGate;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.model.bootstrap.KubeadmConfig;
 import io.clusterapi.model.bootstrap.KubeadmConfigTemplate;
@@ -116,6 +117,7 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
     }
     updateInitialized(controlPlane, snapshot);
     Rotations.annotate(controlPlane, snapshot);
+    RefreshGate.follow(controlPlane, snapshot);
     ControlPlaneScope scope =
         new ControlPlaneScope(
             controlPlane,

@@ -6,6 +6,7 @@ import io.clusterapi.controlplane.planning.cluster.Metadata;
 import io.clusterapi.controlplane.planning.state.ControlPlaneMachine;
 import io.clusterapi.controlplane.planning.state.Rotations;
 import io.clusterapi.controlplane.planning.state.RunningSpec;
+import io.clusterapi.loop.plan.RefreshGate;
 import io.clusterapi.loop.plan.RolloutGate;
 import io.clusterapi.loop.plan.RolloutGate.Distance;
 import io.clusterapi.model.conditions.ConditionCause;
@@ -17,6 +18,7 @@ import io.clusterapi.model.rollout.RolloutReport;
 import io.clusterapi.model.usage.UsageMarks;
 import io.clusterapi.planning.Note;
 import io.fabric8.kubernetes.api.model.Condition;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -58,7 +60,10 @@ public final class ControlPlaneHold {
     boolean apart = RolloutGate.findRotation(controlPlane).isPresent();
     UpToDate edits =
         declared.only(
-            line -> !line.equals(UpToDate.EXPIRING) && !(apart && line.equals(UpToDate.ROTATED)));
+            line ->
+                !line.equals(UpToDate.EXPIRING)
+                    && !line.equals(UpToDate.REFRESHED)
+                    && !(apart && line.equals(UpToDate.ROTATED)));
     List<ControlPlaneMachine> old =
         machines.stream().filter(machine -> !edits.test(machine)).toList();
     long available = machines.stream().filter(ControlPlaneHold::isAvailable).count();
@@ -81,19 +86,35 @@ public final class ControlPlaneHold {
         machines.stream().allMatch(ControlPlaneMachine::pending)
             && !target.equals(ReplacingFields.fingerprint(running.applyTo(controlPlane)));
     return new RolloutGate.Facts(
-        halfway
+            halfway
+                ? Distance.HALFWAY
+                : Distance.of(
+                    vacant || !old.isEmpty(),
+                    available >= ControlPlaneSpecs.replicas(controlPlane)),
+            target,
+            findRestart(controlPlane, old, edits),
+            old.size(),
+            old.stream()
+                        .anyMatch(
+                            machine -> !machine.pending() && !machine.version().equals(version))
+                    || (vacant && !running.version().equals(version))
+                ? version
+                : null,
+            running.version(),
+            apart ? findRotated(machines, declared) : null)
+        .withRefresh(
+            findAge(machines, declared, available >= ControlPlaneSpecs.replicas(controlPlane)));
+  }
+
+  private static RefreshGate.Facts findAge(
+      List<ControlPlaneMachine> machines, UpToDate declared, boolean available) {
+    long fresh = machines.stream().filter(declared.only(UpToDate.REFRESHED::equals)::test).count();
+    boolean outdated = fresh < machines.size();
+    return new RefreshGate.Facts(
+        machines.stream().map(UpToDate::requestedAt).min(Instant::compareTo).orElse(null),
+        outdated && (fresh > 0 || machines.stream().anyMatch(ControlPlaneMachine::deleting))
             ? Distance.HALFWAY
-            : Distance.of(
-                vacant || !old.isEmpty(), available >= ControlPlaneSpecs.replicas(controlPlane)),
-        target,
-        findRestart(controlPlane, old, edits),
-        old.size(),
-        old.stream().anyMatch(machine -> !machine.pending() && !machine.version().equals(version))
-                || (vacant && !running.version().equals(version))
-            ? version
-            : null,
-        running.version(),
-        apart ? findRotated(machines, declared) : null);
+            : Distance.of(outdated, available));
   }
 
   /** The times that outdate Machines without an edit of their template; null if none does. */

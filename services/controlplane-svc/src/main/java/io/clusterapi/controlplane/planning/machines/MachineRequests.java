@@ -15,6 +15,7 @@ import io.clusterapi.events.Owner;
 import io.clusterapi.events.Reference;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.MachineNames;
+import io.clusterapi.loop.plan.RefreshGate;
 import io.clusterapi.model.bootstrap.KubeadmConfig;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.controlplane.KubeadmControlPlaneSpec;
@@ -45,7 +46,7 @@ public final class MachineRequests {
     // The new Machine takes over the annotation about the Machine that it replaces.
     Metadata.setAnnotation(scope.object(), Labels.REMEDIATION_IN_PROGRESS, null);
     scope.effect(new Effect.Create(config, because));
-    scope.effect(createCommand(controlPlane, cluster, config, failureDomain, because));
+    scope.effect(createCommand(scope, config, failureDomain, because));
     scope.because(because);
     scope.remember(memory.withMachine(init, name));
   }
@@ -55,14 +56,13 @@ public final class MachineRequests {
    *     have changed since
    */
   private static Effect createCommand(
-      KubeadmControlPlane controlPlane,
-      KnownCluster cluster,
-      KubeadmConfig config,
-      String failureDomain,
-      Note because) {
+      ControlPlaneScope scope, KubeadmConfig config, String failureDomain, Note because) {
+    KubeadmControlPlane controlPlane = scope.permitted();
+    KnownCluster cluster = scope.cluster();
     String name = Metadata.name(config);
     Map<String, String> annotations = MachineConfigs.annotations(controlPlane);
     annotations.put(Labels.KCP_HOOK, "");
+    annotations.putAll(RefreshGate.copyImagePin(scope.snapshot()));
     String replaced = Metadata.annotations(config).get(Labels.REMEDIATION_FOR);
     if (replaced != null) {
       annotations.put(Labels.REMEDIATION_FOR, replaced);
@@ -175,9 +175,7 @@ public final class MachineRequests {
           String domain =
               FailureDomains.forNext(
                   cluster.failureDomains(), scope.machines(), scope.upToDate()::test);
-          unanswered.add(
-              createCommand(
-                  scope.permitted(), cluster, machine.config().orElseThrow(), domain, because));
+          unanswered.add(createCommand(scope, machine.config().orElseThrow(), domain, because));
         }
         continue;
       }

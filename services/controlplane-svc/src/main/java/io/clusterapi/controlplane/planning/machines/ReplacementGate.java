@@ -158,6 +158,7 @@ public final class ReplacementGate {
     return switch (difference) {
       case UpToDate.EXPIRING -> admitsRepair();
       case UpToDate.ROTATED -> gate.hasRotationPermit();
+      case UpToDate.REFRESHED -> gate.hasRefreshPermit();
       default -> admitsEdit();
     };
   }
@@ -165,7 +166,10 @@ public final class ReplacementGate {
   /** Whether a new Machine would get another version, template or configuration than this one. */
   public boolean isSuperseded(ControlPlaneMachine machine) {
     Set<String> ofAge = Set.of(UpToDate.EXPIRING, UpToDate.TOO_OLD, UpToDate.ROTATED);
-    return !differences.only(line -> !ofAge.contains(line)).test(machine);
+    // A refresh may bring the image with which the Machine would have started.
+    return !differences
+        .only(line -> line.equals(UpToDate.REFRESHED) ? isAdmitted(line) : !ofAge.contains(line))
+        .test(machine);
   }
 
   /** Whether a Machine is due to be replaced for its certificates. */

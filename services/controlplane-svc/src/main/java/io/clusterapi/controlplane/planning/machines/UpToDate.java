@@ -12,6 +12,8 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.model.bootstrap.KubeadmConfigSpec;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.core.ContractVersionedObjectReference;
+import io.clusterapi.model.rollout.MachineRefresh;
+import io.clusterapi.model.rollout.RefreshStart;
 import io.clusterapi.model.runtime.InPlaceMarks;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,6 +35,7 @@ public record UpToDate(Map<String, List<String>> differences) {
   static final String TOO_OLD = "KubeadmControlPlane spec.rollout.after expired";
 
   static final String ROTATED = "A CredentialRotation has changed the credentials";
+  static final String REFRESHED = MachineRefresh.OUTDATED;
 
   static UpToDate of(
       KubeadmControlPlane controlPlane,
@@ -113,6 +116,11 @@ public record UpToDate(Map<String, List<String>> differences) {
     if (Rotations.isOutdated(machine, Rotations.stepOf(controlPlane))) {
       found.add(ROTATED);
     }
+    if (RefreshStart.of(controlPlane)
+        .filter(start -> requestedAt(machine).isBefore(start.at()))
+        .isPresent()) {
+      found.add(REFRESHED);
+    }
     if (isUpdating(machine)) {
       found.add(InPlaceMarks.MESSAGE);
     }
@@ -122,7 +130,10 @@ public record UpToDate(Map<String, List<String>> differences) {
   /** Whether it is outdated by its age, which no update in place changes. */
   public boolean needsNewHost(ControlPlaneMachine machine) {
     List<String> found = differences.getOrDefault(machine.name(), List.of());
-    return found.contains(EXPIRING) || found.contains(TOO_OLD) || found.contains(ROTATED);
+    return found.contains(EXPIRING)
+        || found.contains(TOO_OLD)
+        || found.contains(ROTATED)
+        || found.contains(REFRESHED);
   }
 
   /** The template of the hosts, as {@code Kind.group/name}. */

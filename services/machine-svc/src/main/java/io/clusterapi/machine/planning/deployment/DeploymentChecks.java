@@ -13,6 +13,7 @@ import io.clusterapi.model.check.Checkpoint.Stage;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachineSet;
+import io.clusterapi.model.rollout.RefreshStart;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,7 +62,9 @@ final class DeploymentChecks {
         state,
         since ->
             sets.stream()
-                .anyMatch(set -> set != current.orElse(null) && isFrom(since, set, snapshot)));
+                .anyMatch(
+                    set ->
+                        set != current.orElse(null) && isFrom(since, set, deployment, snapshot)));
   }
 
   /** A rotation may use the template that runs. */
@@ -76,15 +79,22 @@ final class DeploymentChecks {
         .anyMatch(set -> PreflightChecks.failing(set, snapshot).isEmpty());
   }
 
-  /** A repair in an older set does not make that set a product of the failed change. */
-  private static boolean isFrom(Instant since, MachineSet set, ClusterSnapshot snapshot) {
+  /**
+   * A repair in an older set does not make that set a product of a failed edit. It does boot the
+   * image of a failed refresh.
+   */
+  private static boolean isFrom(
+      Instant since, MachineSet set, MachineDeployment deployment, ClusterSnapshot snapshot) {
     List<Machine> machines = Machines.of(snapshot).controlledBy(set).staying().list();
-    return MachineSetController.desired(set) > 0
-        && !machines.isEmpty()
-        && machines.stream()
-            .noneMatch(
+    long recent =
+        machines.stream()
+            .filter(
                 machine ->
-                    Instant.parse(machine.getMetadata().getCreationTimestamp()).isBefore(since));
+                    !Instant.parse(machine.getMetadata().getCreationTimestamp()).isBefore(since))
+            .count();
+    return MachineSetController.desired(set) > 0
+        && recent > 0
+        && (recent == machines.size() || RefreshStart.of(deployment).isPresent());
   }
 
   /** Whether a spare Machine of updates in place must outlast the wait for the checks. */

@@ -1,6 +1,7 @@
 package io.clusterapi.machine.planning.deployment;
 
 import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.loop.plan.RefreshGate;
 import io.clusterapi.loop.plan.RolloutGate;
 import io.clusterapi.loop.plan.RolloutGate.Distance;
 import io.clusterapi.machine.planning.machine.MachineTraits;
@@ -15,8 +16,10 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachineSet;
 import io.clusterapi.model.core.MachineSpec;
+import io.clusterapi.model.rollout.RefreshStart;
 import io.clusterapi.model.rollout.ReplacingFields;
 import io.clusterapi.planning.Note;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -72,15 +75,15 @@ final class DeploymentHold {
   }
 
   /**
-   * The deployment that the sets follow. While only a rotation may replace Machines, that is a copy
-   * with the template that runs.
+   * The deployment that the sets follow. While only a rotation or a refresh may replace Machines,
+   * that is a copy with the template that runs.
    */
   static MachineDeployment asPermitted(
       MachineDeployment deployment,
       RolloutGate gate,
       List<MachineSet> sets,
       ClusterSnapshot snapshot) {
-    if (!gate.isRotationDue() || !gate.isHeld()) {
+    if (!gate.isRestartDue() || !gate.isHeld()) {
       return deployment;
     }
     DeploymentHold hold = new DeploymentHold(deployment, Optional.empty(), sets, snapshot);
@@ -90,7 +93,7 @@ final class DeploymentHold {
     }
     MachineSet model =
         hold.sets.stream()
-            .filter(set -> !hold.isRotated(set))
+            .filter(set -> !hold.isRotated(set) && !hold.isRefreshed(set))
             .reduce((older, newer) -> newer)
             .orElseGet(
                 () ->
@@ -117,16 +120,41 @@ final class DeploymentHold {
 
   private RolloutGate.Facts facts() {
     List<MachineSet> rotated = sets.stream().filter(this::isRotated).toList();
+    boolean refreshing = sets.stream().anyMatch(this::isRefreshed);
+    boolean restarts = refreshing || !rotated.isEmpty();
     RolloutGate.Facts facts =
-        rotated.isEmpty() ? factsWithoutRotation() : factsDuringRotation(rotated);
+        (restarts ? factsDuringRotation(rotated) : factsWithoutRotation())
+            .withRefresh(RefreshGate.isAsked(snapshot) ? findAge(refreshing) : null);
     // With OnDelete, the user starts each replacement.
     return Deployments.isOnDelete(deployment)
         ? facts
-        : facts.at(
-            () -> DeploymentChecks.locate(deployment, current, sets, !rotated.isEmpty(), snapshot));
+        : facts.at(() -> DeploymentChecks.locate(deployment, current, sets, restarts, snapshot));
   }
 
-  /** The rotation lasts until its old sets are gone, so that no later scaling uses one of them. */
+  /** A deployment whose Machines only its user replaces reports no age, and so gets no order. */
+  private RefreshGate.Facts findAge(boolean refreshing) {
+    if (!refreshing
+        && (Deployments.isOnDelete(deployment)
+            || Boolean.TRUE.equals(deployment.getSpec().paused))) {
+      return RefreshGate.Facts.EXEMPT;
+    }
+    return new RefreshGate.Facts(
+        sets.stream()
+            .flatMap(set -> machines(set).list().stream())
+            .map(machine -> Instant.parse(machine.getMetadata().getCreationTimestamp()))
+            .min(Instant::compareTo)
+            .orElse(null),
+        Distance.of(refreshing, sets.stream().mapToInt(this::countAvailable).sum() >= desired));
+  }
+
+  private boolean isRefreshed(MachineSet set) {
+    return RefreshStart.of(deployment).filter(start -> start.outdates(set)).isPresent();
+  }
+
+  /**
+   * A rotation or a refresh lasts until its old sets are gone, so that no later scaling uses one of
+   * them.
+   */
   private RolloutGate.Facts factsDuringRotation(List<MachineSet> rotated) {
     boolean onDelete = Deployments.isOnDelete(deployment);
     List<MachineSet> edited = sets.stream().filter(this::isEdited).toList();
@@ -140,7 +168,10 @@ final class DeploymentHold {
         countMachines(edited),
         findNewVersion(edited),
         null,
-        new RolloutGate.Rotated(countMachines(rotated), onDelete && rotated.size() < sets.size()));
+        rotated.isEmpty()
+            ? null
+            : new RolloutGate.Rotated(
+                countMachines(rotated), onDelete && rotated.size() < sets.size()));
   }
 
   private boolean isRotated(MachineSet set) {

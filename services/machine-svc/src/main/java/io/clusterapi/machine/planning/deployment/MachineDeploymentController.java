@@ -9,6 +9,7 @@ import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.Obstacles;
 import io.clusterapi.loop.plan.PlanningScope;
+import io.clusterapi.loop.plan.RefreshGate;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.loop.plan.RolloutGate;
 import io.clusterapi.machine.planning.machine.Adoption;
@@ -111,6 +112,7 @@ public final class MachineDeploymentController implements Controller<MachineDepl
       }
     }
     RotatedWorkers.follow(deployment, snapshot);
+    RefreshGate.follow(deployment, snapshot);
     List<MachineSet> sets = claimSets(scope, cluster);
     RolloutGate gate = DeploymentHold.gate(deployment, sets, snapshot);
     gate.writeReport(deployment);
@@ -197,7 +199,7 @@ public final class MachineDeploymentController implements Controller<MachineDepl
     MachineDeployment deployment =
         DeploymentHold.asPermitted(scope.object(), gate, sets, scope.snapshot());
     boolean followsSpec = deployment == scope.object();
-    boolean admitted = followsSpec ? gate.isAdmitted() : gate.hasRotationPermit();
+    boolean admitted = followsSpec ? gate.isAdmitted() : gate.hasRestartPermit();
     Optional<MachineSet> current = Deployments.currentSet(deployment, sets, scope.now());
     boolean paused = Boolean.TRUE.equals(deployment.getSpec().paused);
     if (current.isEmpty() && !paused && admitted) {

@@ -32,6 +32,7 @@ import io.clusterapi.machine.planning.state.NodeInfos;
 import io.clusterapi.machine.planning.state.Objects;
 import io.clusterapi.machine.planning.state.Providers;
 import io.clusterapi.machine.planning.state.RotatedWorkers;
+import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.ContractVersionedObjectReference;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineAddress;
@@ -40,6 +41,7 @@ import io.clusterapi.model.core.MachineDrainRule;
 import io.clusterapi.model.core.MachineSet;
 import io.clusterapi.model.core.MachineStatus;
 import io.clusterapi.model.operations.EtcdRestore;
+import io.clusterapi.model.rollout.RefreshStart;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
 import io.clusterapi.schemas.Topic;
@@ -108,6 +110,8 @@ public final class MachineController implements Controller<Machine> {
       return isOf(machine, deployment)
           && (deployment.getStatus() == null
               || RotatedWorkers.outdates(deployment, machine)
+              || RefreshStart.of(deployment).isPresent()
+              || Conditions.isFalse(MachineConditions.conditions(machine), "UpToDate")
               || !deployment
                   .getMetadata()
                   .getGeneration()

@@ -12,6 +12,7 @@ import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.Controller.Gone;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.Obstacles;
+import io.clusterapi.loop.plan.RefreshGate;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.machine.planning.machine.MachineController;
 import io.clusterapi.machine.planning.machine.PoolHost;
@@ -110,6 +111,7 @@ public final class MachinePoolController implements Controller<MachinePool> {
    */
   private static List<String> maintain(List<Machine> machines, PoolScope scope) {
     RotatedWorkers.follow(scope.object(), scope.snapshot());
+    RefreshGate.follow(scope.object(), scope.snapshot());
     scope.terms().ifPresent(terms -> followAutoscaler(terms, scope));
     PoolHold before = new PoolHold(scope, machines);
     Optional<MachineSet> held = before.findHeldVersion();
@@ -131,7 +133,7 @@ public final class MachinePoolController implements Controller<MachinePool> {
                 machines,
                 listed,
                 failing,
-                hold.gate().isStopped(),
+                hold.gate().isStopped() || new PoolRefresh(scope).awaitsImage(),
                 hold.gate().checks().findSuspectSince().isPresent())
             .plan();
     PoolRequests.publish(scope, machines, false);

@@ -2,6 +2,7 @@ package io.clusterapi.machine.planning.pool;
 
 import io.clusterapi.events.PoolInstance;
 import io.clusterapi.events.PoolInstancesObserved;
+import io.clusterapi.loop.plan.RefreshGate;
 import io.clusterapi.loop.plan.RolloutGate;
 import io.clusterapi.loop.plan.RolloutGate.Distance;
 import io.clusterapi.machine.planning.machine.MachineTraits;
@@ -37,6 +38,7 @@ final class PoolHold {
   private final List<Machine> machines;
   private final Optional<PoolSettings> settings;
   private final boolean governed;
+  private final PoolRefresh refresh;
   private final RolloutGate gate;
 
   PoolHold(PoolScope scope, List<Machine> machines) {
@@ -45,6 +47,7 @@ final class PoolHold {
     this.settings =
         scope.report().flatMap(report -> PoolSettings.of(report.getMeta().getAnnotations()));
     this.governed = RolloutGate.findState(scope.snapshot()).isPresent();
+    this.refresh = new PoolRefresh(scope);
     this.gate = RolloutGate.of(scope.object(), scope.snapshot(), this::facts);
   }
 
@@ -96,17 +99,17 @@ final class PoolHold {
                 .map(PoolSettings::launch)
                 .filter(PoolSettings.launchOf(launch.version(), launch.bootstrapRevision())::equals)
                 .isPresent();
-    if (!governed || judged || isOutdated() || gate.isRotationDue()) {
+    if (!governed || judged || isOutdated() || gate.isRestartDue()) {
       gate.writeReport(scope.object());
     }
   }
 
   /** The annotations of the request. */
   Map<String, String> requestAnnotations() {
+    Map<String, String> annotations = new TreeMap<>(RefreshGate.copyImagePin(scope.snapshot()));
     if (!governed) {
-      return Map.of();
+      return annotations;
     }
-    Map<String, String> annotations = new TreeMap<>();
     annotations.put(
         PoolSettings.RELEASED, isReleased() ? String.join(",", declaredSettings()) : "");
     findHeldSource()
@@ -166,7 +169,12 @@ final class PoolHold {
         .at(
             () ->
                 PoolChecks.locate(
-                    scope, machines, findOutdated(), isCloudReplacing(), rotated > 0));
+                    scope,
+                    machines,
+                    refresh.addOutdated(findOutdated(), machines),
+                    isCloudReplacing(),
+                    rotated > 0 || refresh.isOrdered()))
+        .withRefresh(refresh.facts(machines, available));
   }
 
   /** A managed service that has been given an update finishes it. */
@@ -190,7 +198,7 @@ final class PoolHold {
     if (affectsAll()) {
       return true;
     }
-    return countRotated() == 0
+    return countRotated() == 0 && !refresh.isOrdered()
         ? !outdatedIds().isEmpty()
         : userRestart(scope.object()).anyMatch(time -> countOutdatedBefore(time) > 0);
   }

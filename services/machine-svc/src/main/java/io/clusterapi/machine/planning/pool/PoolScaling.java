@@ -62,6 +62,11 @@ final class PoolScaling {
                 group.getInstances().stream()
                     .filter(PoolInstance::getOutdated)
                     .forEach(instance -> outdated.add(instance.getProviderId())));
+    if (failing.isEmpty()) {
+      listed.stream()
+          .filter(new PoolRefresh(scope)::outdates)
+          .forEach(machine -> outdated.add(machine.getSpec().providerID));
+    }
   }
 
   /**

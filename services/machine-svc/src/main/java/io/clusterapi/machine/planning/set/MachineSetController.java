@@ -9,6 +9,7 @@ import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.Obstacles;
 import io.clusterapi.loop.plan.PlanningScope;
+import io.clusterapi.loop.plan.RefreshGate;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.machine.planning.machine.Adoption;
 import io.clusterapi.machine.planning.machine.InPlaceChanges;
@@ -246,9 +247,12 @@ public final class MachineSetController implements Controller<MachineSet> {
     MachineSet set = scope.object();
     long ordinal = scope.memory().nextOrdinal();
     for (int i = 0; i < count; i++) {
+      Machine machine = SetMachines.machine(set, ordinal + i);
+      RefreshGate.copyImagePin(scope.snapshot())
+          .forEach((key, pin) -> Objects.setAnnotation(machine, key, pin));
       scope.effect(
           new Effect.Create(
-              spread.place(SetMachines.machine(set, ordinal + i)),
+              spread.place(machine),
               Note.of(
                   MachineReason.ScalingUp,
                   "MachineSet %s has %d Machines, wants %d",

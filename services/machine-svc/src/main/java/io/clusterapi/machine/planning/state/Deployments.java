@@ -5,6 +5,7 @@ import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachineDeploymentSpec;
 import io.clusterapi.model.core.MachineSet;
 import io.clusterapi.model.core.MachineSpec;
+import io.clusterapi.model.rollout.RefreshStart;
 import io.clusterapi.model.rollout.RolloutReport;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -58,12 +59,14 @@ public final class Deployments {
     return !now.isBefore(time) && created(set).isBefore(time);
   }
 
-  /** spec.rollout.after, and the time of a CredentialRotation. */
+  /** spec.rollout.after, and the times of a CredentialRotation and a refresh. */
   public static Stream<String> restartTimes(MachineDeployment deployment) {
     return Stream.concat(
         Stream.ofNullable(deployment.getSpec().rollout)
             .flatMap(rollout -> Stream.ofNullable(rollout.after)),
-        RotatedWorkers.find(deployment).stream());
+        Stream.concat(
+            RotatedWorkers.find(deployment).stream(),
+            RefreshStart.of(deployment).map(start -> start.at().toString()).stream()));
   }
 
   /** The latest of those times that has passed; else the next. */
@@ -114,12 +117,14 @@ public final class Deployments {
     return set.getSpec().replicas == null ? 1 : set.getSpec().replicas;
   }
 
-  /** Whether the deployment has reported that its edit or a rotation is held. */
+  /** Whether the deployment has reported that its edit, a rotation or a refresh is held. */
   public static boolean isHeld(MachineDeployment deployment) {
     return RolloutReport.of(Objects.annotations(deployment))
             .filter(
                 report ->
                     report.state() == RolloutReport.State.Held
+                        || (report.refresh() != null
+                            && report.refresh().state() == RolloutReport.State.Held)
                         || (report.rotation() != null
                             && report.rotation().state() == RolloutReport.State.Held))
             .isPresent()

@@ -4,9 +4,12 @@ import io.clusterapi.model.core.ContractVersionedObjectReference;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachineSet;
 import io.clusterapi.model.core.MachineSpec;
+import io.clusterapi.model.rollout.MachineRefresh;
+import io.clusterapi.model.rollout.RefreshStart;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Why a MachineDeployment replaces the Machines of one of its sets, in upstream's words. */
 public final class RolloutReasons {
@@ -39,12 +42,23 @@ public final class RolloutReasons {
           "Failure domain %s, %s required".formatted(current.failureDomain, wanted.failureDomain));
     }
     if (Deployments.isOverdue(deployment, set, now)) {
-      reasons.add(
-          Deployments.findRestart(deployment, now).equals(RotatedWorkers.find(deployment))
-              ? ROTATED
-              : "MachineDeployment spec.rollout.after expired");
+      reasons.add(describeRestart(deployment, set, now));
     }
     return List.copyOf(reasons);
+  }
+
+  private static String describeRestart(MachineDeployment deployment, MachineSet set, Instant now) {
+    Optional<String> rotation = RotatedWorkers.find(deployment);
+    if (RefreshStart.of(deployment).filter(start -> start.outdates(set)).isPresent()) {
+      return rotation
+              .filter(time -> Deployments.isOverdue(set, Deployments.toInstant(time), now))
+              .isPresent()
+          ? ROTATED
+          : MachineRefresh.OUTDATED;
+    }
+    return Deployments.findRestart(deployment, now).equals(rotation)
+        ? ROTATED
+        : "MachineDeployment spec.rollout.after expired";
   }
 
   public static String version(String current, String wanted) {
