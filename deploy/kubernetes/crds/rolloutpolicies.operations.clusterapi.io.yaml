@@ -65,12 +65,33 @@ spec:
                   maxItems: 16
                   minItems: 1
                   type: array
+                images:
+                  description: How Machines get the images that a provider looks up.
+                  properties:
+                    hold:
+                      description: Whether Clusters keep their pinned images although newer ones exist. Default false.
+                      type: boolean
+                    pin:
+                      description: "Whether scaling and repairs keep a Cluster's image, and a newer image rolls out through the stages. Default false."
+                      type: boolean
+                    skip:
+                      description: Names of images that no Cluster may boot. Clusters that run one of them replace it.
+                      items:
+                        type: string
+                      maxItems: 100
+                      type: array
+                  type: object
                 maxFailures:
                   description: Number of Clusters that may fail without stopping the rollout. Default 0.
                   format: int32
                   maximum: 100.0
                   minimum: 0.0
                   type: integer
+                maxMachineAge:
+                  description: "Replaces Machines before they reach this age, such as 30d; at least 1d. The replacement passes through the stages and maintenance windows. By default, Machines have no maximum age."
+                  maxLength: 63
+                  minLength: 1
+                  type: string
                 progressDeadline:
                   description: Time within which a Cluster must complete its change and become healthy. Default 2h.
                   maxLength: 63
@@ -198,6 +219,38 @@ spec:
                   description: When the last rollout ended. Absent while a rollout is in progress.
                   format: date-time
                   type: string
+                images:
+                  description: "The pinned images, for each stage and image lookup."
+                  items:
+                    properties:
+                      failed:
+                        description: The last images with which a Cluster of the stage failed.
+                        items:
+                          type: string
+                        type: array
+                      initial:
+                        description: "The image for a Cluster that does not use this lookup yet. While it is absent, its Machines wait."
+                        type: string
+                      lookup:
+                        description: The search by which a provider finds the images.
+                        type: string
+                      message:
+                        description: "What the stage does with this lookup, or waits for."
+                        type: string
+                      proved:
+                        description: "The last images with which the stage stayed healthy for its soak time, latest first."
+                        items:
+                          type: string
+                        type: array
+                      stage:
+                        description: Name of the stage.
+                        type: string
+                      target:
+                        description: The image to which the stage's Clusters are updated.
+                        type: string
+                    type: object
+                  maxItems: 500
+                  type: array
                 observedGeneration:
                   description: The generation that the conditions reflect; -1 before the first.
                   format: int64
@@ -219,6 +272,9 @@ spec:
                       namespace:
                         description: Namespace of the Cluster.
                         type: string
+                      refresh:
+                        description: Whether the change replaces Machines for their age or image.
+                        type: boolean
                       repair:
                         description: "Whether the change is meant to repair a broken Cluster, so that pre-flight checks do not hold it."
                         type: boolean
