@@ -41,7 +41,7 @@ rules:
   resources: [clusterresourcesets, clusterresourcesetbindings]
   verbs: [create, update, patch, delete, deletecollection]
 - apiGroups: [operations.clusterapi.io]
-  resources: [snapshotstores, etcdsnapshotschedules, etcdsnapshots, etcdrestores, credentialrotations, accessgrants, deletionrequests, rolloutpolicies, maintenancewindows, upgradechecks]
+  resources: [snapshotstores, etcdsnapshotschedules, etcdsnapshots, etcdrestores, credentialrotations, accessgrants, deletionrequests, rolloutpolicies, maintenancewindows, workloadchecks, upgradechecks]
   verbs: [create, update, patch, delete, deletecollection]
 - apiGroups: [ipam.cluster.x-k8s.io]
   resources: [inclusterippools, ipaddressclaims, ipaddresses]

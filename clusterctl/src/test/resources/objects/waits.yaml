@@ -277,6 +277,11 @@ Machine/m:
     operations.clusterapi.io/rollout-state: '{"change":{"id":"c1","machines":2,"version":"v1.35.3"},"waiting":{"reason":"PreflightFailed","message":"waits for a remedy: budgets: db/main"}}',
     operations.clusterapi.io/rollout-stage: '{"stages":{"team/fleet":"prod"},"phase":"Blocked","change":"c1"}'}}}}}
 ---
+{cause: WorkloadsUnhealthy, says: "false for Deployment web/ingress", next: "kubectl get workloadchecks -o yaml -n team", objects: {
+  Cluster/demo: {metadata: {annotations: {
+    operations.clusterapi.io/rollout-state: '{"change":{"id":"c1","machines":2},"waiting":{"reason":"WaitingForWorkloads","message":"waits"}}'}},
+    status: {conditions: [{type: Available, status: "True"}, {type: WorkloadsHealthy, status: "False", reason: WorkloadsUnhealthy, message: "WorkloadCheck web, spec.rules[0]: the expression is false for Deployment web/ingress"}]}}}}
+---
 {cause: GateClosed, says: "condition Backup is True", next: "clusterctl rollout skip demo -n team", objects: {
   Cluster/demo: {metadata: {annotations: {
     operations.clusterapi.io/rollout-stage: '{"stages":{"team/fleet":"prod"},"phase":"UpToDate","change":"c1"}'}}},

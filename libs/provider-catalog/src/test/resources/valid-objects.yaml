@@ -214,6 +214,11 @@ metadata: {name: o1, namespace: default}
 spec: {clusterSelector: {}, windows: [{start: "02:00", duration: 4h}]}
 ---
 apiVersion: operations.clusterapi.io/v1alpha1
+kind: WorkloadCheck
+metadata: {name: o1, namespace: default}
+spec: {clusterSelector: {}, rules: [{apiVersion: apps/v1, kind: Deployment, expression: "has(object.status)"}]}
+---
+apiVersion: operations.clusterapi.io/v1alpha1
 kind: RolloutPolicy
 metadata: {name: o1, namespace: default}
 spec: {stages: [{name: all, clusterSelector: {}}]}

@@ -9,7 +9,7 @@ import { keepTrying } from "./retry.js";
 const LABELLED_KINDS = ["MachineDeployment", "MachineSet", "MachinePool", "Machine", "MachineHealthCheck"];
 const LABELLED_OPERATIONS = ["EtcdSnapshot", "EtcdRestore", "DeletionRequest", "UpgradeCheck", "CredentialRotation"];
 /** Objects of these kinds serve many clusters of the namespace. */
-const SHARED_OPERATIONS = ["SnapshotStore", "EtcdSnapshotSchedule", "RolloutPolicy", "MaintenanceWindow"];
+const SHARED_OPERATIONS = ["SnapshotStore", "EtcdSnapshotSchedule", "RolloutPolicy", "MaintenanceWindow", "WorkloadCheck"];
 
 /** A change makes the page judge all objects again. With more objects than this, it gathers changes first. */
 const FEW_OBJECTS = 500;

@@ -164,7 +164,7 @@ public record Steering(ApiClient api, String namespace) {
             deferred ? "change " + named : cluster.describeChange(),
             cluster.rotating() && !deferred
                 ? " and maintenance windows"
-                : ", maintenance windows and pre-flight checks");
+                : ", maintenance windows, pre-flight checks and WorkloadChecks");
   }
 
   private static boolean removeEntries(Set<String> entries, Standing cluster) {

@@ -219,7 +219,10 @@ class OperationsMoveTest {
 
     assertThat(target.keys())
         .contains(
-            "RolloutPolicy team/fleet", "MaintenanceWindow team/nights", "UpgradeCheck team/web");
+            "RolloutPolicy team/fleet",
+            "MaintenanceWindow team/nights",
+            "WorkloadCheck team/ceph",
+            "UpgradeCheck team/web");
     assertThat(Standing.of(find(target, "Cluster team/web")).state())
         .isEqualTo(Standing.State.Held);
     assertThat(warnings()).anyMatch(line -> line.contains("RolloutPolicy team/fleet sees only"));
@@ -283,6 +286,7 @@ class OperationsMoveTest {
         .contains(
             "RolloutPolicy team/fleet no longer applies",
             "MaintenanceWindow team/nights no longer applies",
+            "WorkloadCheck team/ceph no longer applies",
             "Cluster team/web has a change of 2 machines on hold. Upstream Cluster API will start"
                 + " it immediately")
         .doesNotContain("UpgradeCheck");
@@ -291,6 +295,7 @@ class OperationsMoveTest {
   private void hold() {
     put(source, "RolloutPolicy", "", "fleet", POLICY);
     put(source, "MaintenanceWindow", "", "nights", "'spec':{'clusterSelector':{}}");
+    put(source, "WorkloadCheck", "", "ceph", "'spec':{'clusterSelector':{}}");
     put(source, "UpgradeCheck", "web", "web", "'spec':{'clusterName':'web'}");
     MovingObjects.annotate(
         find(source, "Cluster team/web"),

@@ -7,6 +7,7 @@ import static io.clusterapi.e2e.stack.TestCluster.CONTROL_PLANE;
 import static io.clusterapi.e2e.stack.TestCluster.CORE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.e2e.stack.CheckedWorkload;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.SimulatedRun;
 import io.clusterapi.e2e.stack.Stack;
@@ -14,6 +15,7 @@ import io.clusterapi.model.Groups;
 import io.clusterapi.planning.Activity;
 import io.clusterapi.planning.Arbiter;
 import io.clusterapi.planning.Obstacle;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -44,13 +46,13 @@ class ArbiterTableTest {
    */
   private static final String TABLE =
       """
-      activity     Deleting  Paused  Restoring  Downgrade  NoPermit  NoSnapshot
-      Deletion     CDP       -       CDP        CDP        CDP       CDP
-      Restore      -         -       C          C          C         C
-      Repair       -         -       -          CDP        CDP       CDP
-      Rotation     -         -       -          CDP        -         CDP
-      Upgrade      -         -       -          -          -         -
-      Replacement  -         -       -          DP         -         DP
+      activity     Deleting  Paused  Restoring  Downgrade  NoPermit  NoClearance  NoSnapshot
+      Deletion     CDP       -       CDP        CDP        CDP       CDP          CDP
+      Restore      -         -       C          C          C         C            C
+      Repair       -         -       -          CDP        CDP       CDP          CDP
+      Rotation     -         -       -          CDP        -         -            CDP
+      Upgrade      -         -       -          -          -         -            -
+      Replacement  -         -       -          DP         -         -            DP
       """;
 
   private static final String RUNNING = Site.VERSIONS.get(1);
@@ -140,7 +142,7 @@ class ArbiterTableTest {
     }
   }
 
-  private void raise(Obstacle obstacle, Activity activity) {
+  private void raise(Obstacle obstacle, Activity activity) throws IOException {
     switch (obstacle) {
       case Deleting -> {
         if (activity != Activity.Deletion) {
@@ -156,6 +158,12 @@ class ArbiterTableTest {
       case Downgrade -> declareHeld(0, activity);
       case NoPermit -> {
         site.demandApproval();
+        if (activity != Activity.Replacement) {
+          declareHeld(2, activity);
+        }
+      }
+      case NoClearance -> {
+        site.applyCheck();
         if (activity != Activity.Replacement) {
           declareHeld(2, activity);
         }
@@ -178,11 +186,12 @@ class ArbiterTableTest {
   }
 
   /** Returns false if the obstacle has no end that leaves the activity anything to do. */
-  private boolean lift(Obstacle obstacle) {
+  private boolean lift(Obstacle obstacle) throws IOException {
     switch (obstacle) {
       case Paused -> pause(false);
       case Restoring -> setHook(Owner.C, null);
       case NoPermit -> site.api().delete(OPERATIONS, "RolloutPolicy", NAMESPACE, "fleet");
+      case NoClearance -> CheckedWorkload.apply(site.workload(), true);
       case NoSnapshot -> site.schedule("main");
       case Deleting, Downgrade -> {
         return false;

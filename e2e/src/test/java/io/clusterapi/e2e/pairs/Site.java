@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.e2e.MachinePoolTest;
 import io.clusterapi.e2e.real.RestoreDrill;
+import io.clusterapi.e2e.stack.CheckedWorkload;
 import io.clusterapi.e2e.stack.ClassCluster;
 import io.clusterapi.e2e.stack.CloudLedger.Entry;
 import io.clusterapi.e2e.stack.Invariants;
@@ -154,6 +155,13 @@ final class Site implements AutoCloseable {
         "RolloutPolicy",
         "fleet",
         "{stages: [{name: all, clusterSelector: {}, approval: Manual}]}");
+  }
+
+  /** The check fails until its Deployment is applied. */
+  void applyCheck() throws IOException {
+    ObjectNode check = CheckedWorkload.check(NAMESPACE);
+    check.withObject("/spec").put("stableFor", "2s");
+    api().apply(check);
   }
 
   /** Does nothing if the Cluster is gone. */

@@ -16,6 +16,7 @@ import io.clusterapi.model.operations.MaintenanceWindow;
 import io.clusterapi.model.operations.RolloutPolicy;
 import io.clusterapi.model.operations.SnapshotStore;
 import io.clusterapi.model.operations.UpgradeCheck;
+import io.clusterapi.model.operations.WorkloadCheck;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 import java.util.stream.Stream;
@@ -98,6 +99,7 @@ public final class OperationKinds {
               column("Opens", "string", ".status.opensAt"),
               column("Closes", "string", ".status.closesAt"),
               wide("Zone", "string", ".spec.timeZone")),
+          safeguard(WorkloadCheck.class, "workloadchecks", Owner.CLUSTER),
           row(
               UpgradeCheck.class,
               "upgradechecks",

@@ -23,6 +23,7 @@ import io.clusterapi.workload.node.NodeWatch;
 import io.clusterapi.workload.node.Nodes;
 import io.clusterapi.workload.node.RestoredNodes;
 import io.clusterapi.workload.release.HelmRecords;
+import io.clusterapi.workload.survey.AnyObjects;
 import io.clusterapi.workload.survey.Survey;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
@@ -208,6 +209,10 @@ public final class WorkloadConnection implements AutoCloseable {
    */
   public Survey survey(int port, Duration timeLimit) {
     return new Survey(api, new PodTunnels(api, Component.API_SERVER, port), timeLimit);
+  }
+
+  public AnyObjects anyObjects() {
+    return new AnyObjects(api);
   }
 
   public Drain drain() {

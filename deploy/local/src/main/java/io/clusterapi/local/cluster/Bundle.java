@@ -39,7 +39,8 @@ import java.util.function.Function;
  */
 public record Bundle(List<ObjectNode> objects) {
   private static final int AT_ONCE = 4;
-  private static final Set<String> HOLDS = Set.of("RolloutPolicy", "MaintenanceWindow");
+  private static final Set<String> HOLDS =
+      Set.of("RolloutPolicy", "MaintenanceWindow", "WorkloadCheck");
 
   private static final String CLUSTER_GROUP = "cluster.x-k8s.io/";
 

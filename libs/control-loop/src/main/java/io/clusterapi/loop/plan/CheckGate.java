@@ -15,13 +15,14 @@ import java.util.function.Predicate;
 /** An owner's side of the WorkloadChecks of its Cluster (ADR 0102). */
 public final class CheckGate {
   /** The gate of an owner that no check concerns. */
-  static final CheckGate OPEN = new CheckGate(null, true, null);
+  static final CheckGate OPEN = new CheckGate(null, true, null, null);
 
   /** Null if the owner has nothing to report. */
   private final Checkpoint checkpoint;
 
   private final boolean cleared;
   private final Instant suspectSince;
+  private final String failure;
 
   /**
    * The state of an owner's Machines.
@@ -32,10 +33,11 @@ public final class CheckGate {
    */
   public record Position(Stage stage, List<?> state, Predicate<Instant> hasOutdatedSince) {}
 
-  private CheckGate(Checkpoint checkpoint, boolean cleared, Instant suspectSince) {
+  private CheckGate(Checkpoint checkpoint, boolean cleared, Instant suspectSince, String failure) {
     this.checkpoint = checkpoint;
     this.cleared = cleared;
     this.suspectSince = suspectSince;
+    this.failure = failure;
   }
 
   /**
@@ -60,7 +62,9 @@ public final class CheckGate {
     boolean rotates = report.rotation() != null;
     if (!report.hasWork()) {
       boolean cleared = returning || clearance.permits(token, now);
-      return cleared ? OPEN : new CheckGate(new Checkpoint(token, Stage.Finished), false, null);
+      return cleared
+          ? OPEN
+          : new CheckGate(new Checkpoint(token, Stage.Finished), false, null, null);
     }
     boolean replaces = report.state().moves() || report.refreshMoves();
     boolean moves = replaces || (rotates && report.rotation().state().moves());
@@ -74,7 +78,8 @@ public final class CheckGate {
     return new CheckGate(
         new Checkpoint(token, stage),
         exempt || (stage == Stage.Ready && clearance.permits(token, now)),
-        corrects ? clearance.suspectSince() : null);
+        corrects ? clearance.suspectSince() : null,
+        moves && !exempt && stage != Stage.Replacing ? clearance.failure() : null);
   }
 
   /** Whether the checks let the owner take its next step. */
@@ -85,6 +90,11 @@ public final class CheckGate {
   /** Present while the Machines from this time on must be replaced first. */
   public Optional<Instant> findSuspectSince() {
     return Optional.ofNullable(suspectSince);
+  }
+
+  /** The check that does not pass, if the owner has stopped for it between two replacements. */
+  Optional<String> findFailure() {
+    return Optional.ofNullable(failure).filter(any -> !cleared);
   }
 
   void write(HasMetadata owner) {

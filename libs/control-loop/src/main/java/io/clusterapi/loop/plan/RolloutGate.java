@@ -188,11 +188,13 @@ public final class RolloutGate {
           .withRefresh(
               isRefreshEnding(next, last) ? next.refresh().in(State.Starting) : next.refresh());
     }
-    if (next.state() != State.Rolling || last.filter(RolloutReport::begun).isPresent()) {
+    // A repair or a renewal makes a change that has not begun look halfway.
+    if (!next.state().moves()
+        || last.map(RolloutReport::begun).orElse(next.state() == State.Finishing)) {
       return next;
     }
     return new RolloutReport(
-        next.state(),
+        State.Rolling,
         next.target(),
         next.restart(),
         next.machines(),
@@ -464,7 +466,16 @@ public final class RolloutGate {
 
   /** The owner's condition RollingOut. */
   public Condition show(Condition rollingOut) {
-    return isStopped() ? showStop(rollingOut) : rollingOut;
+    return checks
+        .findFailure()
+        .map(
+            check ->
+                Conditions.of(
+                    rollingOut.getType(),
+                    false,
+                    RolloutWait.CONDITION_REASON,
+                    "The change waits for " + check))
+        .orElseGet(() -> isStopped() ? showStop(rollingOut) : rollingOut);
   }
 
   private Condition showStop(Condition rollingOut) {

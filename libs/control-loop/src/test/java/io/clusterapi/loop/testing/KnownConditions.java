@@ -52,6 +52,7 @@ public final class KnownConditions {
               """
               Available: True=Available False=NotAvailable Unknown=AvailableUnknown
               InfrastructureReady: True=* False=* Unknown=*
+              WorkloadsHealthy: True=WorkloadsHealthy False=WorkloadsUnhealthy Unknown=WorkloadsUnknown
               ControlPlaneInitialized: True=Initialized False=NotInitialized Unknown=ObjectDoesNotExist
               ControlPlaneAvailable: True=* False=* Unknown=*
               WorkersAvailable: True=Available,NoWorkers False=NotAvailable Unknown=AvailableUnknown,InternalError

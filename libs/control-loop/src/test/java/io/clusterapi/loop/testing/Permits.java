@@ -3,6 +3,8 @@ package io.clusterapi.loop.testing;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.check.Checkpoint;
+import io.clusterapi.model.check.Clearance;
 import io.clusterapi.model.rollout.ClusterRollout;
 import io.clusterapi.model.rollout.PendingChange;
 import io.clusterapi.model.rollout.RolloutAnnotations;
@@ -58,12 +60,30 @@ public final class Permits {
 
   /** The Cluster's record with another state. */
   public static ClusterDesired record(ClusterSnapshot snapshot, ClusterRollout state) {
+    return record(snapshot, RolloutAnnotations.STATE, state);
+  }
+
+  /** The Cluster's record with another result of its WorkloadChecks. */
+  public static ClusterDesired record(ClusterSnapshot snapshot, Clearance clearance) {
+    return record(snapshot, Clearance.ANNOTATION, clearance);
+  }
+
+  private static ClusterDesired record(ClusterSnapshot snapshot, String key, Object value) {
     ClusterDesired cluster =
         ClusterDesired.newBuilder(snapshot.view(ClusterDesired.class).orElseThrow()).build();
     Map<String, String> annotations = new HashMap<>(cluster.getMeta().getAnnotations());
-    annotations.put(RolloutAnnotations.STATE, Mapper.valueToTree(state).toString());
+    annotations.put(key, Mapper.valueToTree(value).toString());
     cluster.getMeta().setAnnotations(annotations);
     return cluster;
+  }
+
+  public static Checkpoint checkpoint(HasMetadata owner) {
+    return Checkpoint.of(owner.getMetadata().getAnnotations()).orElseThrow();
+  }
+
+  /** Clears the step that the owner asks for. */
+  public static Clearance clear(HasMetadata owner, Instant now) {
+    return new Clearance(List.of(checkpoint(owner).token()), now.plusSeconds(120), null, null);
   }
 
   private static List<String> tokens(HasMetadata owner) {

@@ -224,7 +224,7 @@ class SafetySurveyTest {
 
     SafetyReport report = SafetySurvey.run(large, List.of(""), "", SafetyLimits.DEFAULT, NOW);
 
-    assertThat(large.lists).hasSize(12).doesNotHaveDuplicates();
+    assertThat(large.lists).hasSize(13).doesNotHaveDuplicates();
     assertThat(large.served).hasSizeGreaterThan(3_000 * 35);
     assertThat(large.keptAtTheEnd).as("objects of earlier pages").isLessThanOrEqualTo(500);
     assertThat(report.summary()).isEqualTo("3000 clusters: 1 unsafe, 2999 safe.");

@@ -11,6 +11,7 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.model.operations.MaintenanceWindow;
 import io.clusterapi.model.operations.Protection;
 import io.clusterapi.model.operations.RolloutPolicy;
+import io.clusterapi.model.operations.WorkloadCheck;
 import io.clusterapi.model.rollout.ClusterRollout;
 import io.clusterapi.model.usage.Usage;
 import io.clusterapi.model.usage.UsingCluster;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
 public final class ProtectedHolds {
   private ProtectedHolds() {}
 
-  /** Fails with 403 if the edit takes the Cluster out of its last window, or its last policy. */
+  /** Fails with 403 if the edit takes the Cluster out of its last window, policy or check. */
   public static Uni<Void> checkLabels(ResourceStore store, ObjectNode stored, ObjectNode next) {
     UsingCluster before = UsingCluster.of(stored);
     UsingCluster after = UsingCluster.of(next);
@@ -39,7 +40,8 @@ public final class ProtectedHolds {
       return Uni.createFrom().voidItem();
     }
     return check(store, Kinds.of(MaintenanceWindow.class), before, after)
-        .chain(() -> check(store, Kinds.of(RolloutPolicy.class), before, after));
+        .chain(() -> check(store, Kinds.of(RolloutPolicy.class), before, after))
+        .chain(() -> check(store, Kinds.of(WorkloadCheck.class), before, after));
   }
 
   private static boolean isWaiting(ObjectNode cluster) {

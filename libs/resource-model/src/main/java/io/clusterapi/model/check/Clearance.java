@@ -46,7 +46,7 @@ public record Clearance(List<String> tokens, Instant until, Instant suspectSince
   public static Optional<RolloutWait> findWait(HasMetadata cluster) {
     return of(cluster.getMetadata().getAnnotations())
         .map(Clearance::failure)
-        .map(failure -> new RolloutWait(WAIT_REASON, "waits for " + failure, null));
+        .map(check -> new RolloutWait(WAIT_REASON, "waits for " + check, null));
   }
 
   public static boolean isHolding(ClusterRollout state) {

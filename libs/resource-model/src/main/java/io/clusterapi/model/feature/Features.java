@@ -91,6 +91,7 @@ public record Features(List<Feature> all) {
           Feature.kind(2, "MaintenanceWindow"),
           Feature.kind(2, "RolloutPolicy"),
           Feature.kind(2, "UpgradeCheck"),
+          Feature.kind(5, "WorkloadCheck"),
           Feature.field(5, "ClusterClass", "spec.infrastructure.template"),
           Feature.field(5, "ClusterClass", "spec.controlPlane.template"),
           Feature.field(5, "ClusterClass", "spec.controlPlane.machineInfrastructure.template"),

@@ -5,6 +5,7 @@ import static io.clusterapi.model.safety.Verdict.Unknown;
 import static io.clusterapi.model.safety.Verdict.Unsafe;
 import static io.clusterapi.model.safety.Verdict.Warning;
 
+import io.clusterapi.model.check.Clearance;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.operations.CredentialRotation;
@@ -384,7 +385,9 @@ final class ClusterJudge {
     ClusterRollout held = cluster.heldChange.get();
     return new Cell(
         find(Safe, "ChangeHeld", held.describeWait().orElseThrow() + ".", describe()),
-        RolloutWait.WINDOW.equals(held.waiting().reason()) ? "window" : "policy",
+        RolloutWait.WINDOW.equals(held.waiting().reason())
+            ? "window"
+            : Clearance.isHolding(held) ? "check" : "policy",
         null,
         held.waiting().until());
   }

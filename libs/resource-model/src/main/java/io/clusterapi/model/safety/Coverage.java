@@ -27,9 +27,13 @@ public record Coverage(int clusters, Reason reason, String message) {
   }
 
   public static Coverage of(MaintenanceWindow window, int clusters) {
+    return of(window.getSpec().clusterSelector, clusters);
+  }
+
+  public static Coverage of(LabelSelector selector, int clusters) {
     return clusters > 0
         ? covering(clusters)
-        : none("selects no Cluster: " + describeLack("Cluster", window.getSpec().clusterSelector));
+        : none("selects no Cluster: " + describeLack("Cluster", selector));
   }
 
   /**

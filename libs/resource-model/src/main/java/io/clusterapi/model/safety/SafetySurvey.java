@@ -24,6 +24,7 @@ import io.clusterapi.model.operations.MaintenanceWindow;
 import io.clusterapi.model.operations.Progress;
 import io.clusterapi.model.operations.RolloutPolicy;
 import io.clusterapi.model.operations.SnapshotStore;
+import io.clusterapi.model.operations.WorkloadCheck;
 import io.clusterapi.model.safety.SafetyReport.Idle;
 import io.clusterapi.model.safety.SafetyReport.Row;
 import io.clusterapi.model.safety.SafetyReport.Unread;
@@ -124,6 +125,7 @@ public final class SafetySurvey {
           addIfIdle(EtcdSnapshotSchedule.class, schedule);
         });
     list(MaintenanceWindow.class, "", window -> addIfIdle(MaintenanceWindow.class, window));
+    list(WorkloadCheck.class, "", check -> addIfIdle(WorkloadCheck.class, check));
     list(RolloutPolicy.class, "", policy -> addIfIdle(RolloutPolicy.class, policy));
   }
 

@@ -78,7 +78,7 @@ public record Usage(Need need, String namespace, String cluster, Predicate<Using
       case "Secret" -> ofMember(Need.KEYS, namespace, findKeyOwner(name));
       case "MachineHealthCheck" -> ofMember(Need.SAFEGUARD, namespace, member);
       // A Cluster of another namespace names its policy, and so stays held without it.
-      case "MaintenanceWindow", "RolloutPolicy", "EtcdSnapshotSchedule" ->
+      case "MaintenanceWindow", "RolloutPolicy", "WorkloadCheck", "EtcdSnapshotSchedule" ->
           ofSelectors(Need.SAFEGUARD, namespace, object);
       case "HelmChartProxy" -> ofSelectors(Need.CHART, namespace, object);
       default -> ofMember(Need.INSTANCES, namespace, runsInstances(kind, object) ? member : "");

@@ -97,6 +97,7 @@ public enum Cause {
   RolloutStopped(Repair),
   PreflightRunning(Promise.PREFLIGHT),
   PreflightFailed(Repair),
+  WorkloadsUnhealthy(Retry),
   GateClosed(Release),
   GateUnknown(Repair);
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.check.Clearance;
 import io.clusterapi.model.operations.CertificateRenewal;
 import io.clusterapi.model.operations.MaintenanceWindow;
 import io.clusterapi.model.operations.PreflightWaiver;
@@ -81,7 +82,10 @@ final class RolloutWaits {
         unclear
             ? Optional.of(unclear(held).detail("Exactly one RolloutPolicy must select the Cluster"))
             : findStop(held).or(() -> forecastStage(held));
-    return Stream.of(findCalendar(held), ofPolicy, findUnknownGate())
+    Optional<Wait> ofChecks =
+        Reported.unmet(facts.cluster(), Clearance.CONDITION)
+            .map(any -> unhealthyWorkloads(held + " by a WorkloadCheck"));
+    return Stream.of(findCalendar(held), ofPolicy, findUnknownGate(), ofChecks)
         .flatMap(Optional::stream)
         .toList();
   }
@@ -99,7 +103,23 @@ final class RolloutWaits {
                 gates()
                     .filter(gate -> !condition(gate).status().equals(gate.getValue()))
                     .findFirst()
-                    .map(this::closedGate));
+                    .map(this::closedGate))
+        .or(
+            () ->
+                Reported.unmet(facts.cluster(), Clearance.CONDITION)
+                    .map(
+                        any ->
+                            unhealthyWorkloads(
+                                policyTitle() + " waits for the Cluster's WorkloadChecks")));
+  }
+
+  private Wait unhealthyWorkloads(String summary) {
+    return Wait.of(Cause.WorkloadsUnhealthy, summary)
+        .about(facts.cluster())
+        .because(Reported.of(facts.cluster(), Clearance.CONDITION))
+        .look(
+            "Fix that workload, or revert the change that broke it. To read the rules",
+            "kubectl get workloadchecks -o yaml -n " + Facts.word(metadata.getNamespace()));
   }
 
   private Wait closedGate(Map.Entry<String, String> gate) {
@@ -138,6 +158,7 @@ final class RolloutWaits {
       case WindowClosed -> findCalendar(held).orElseGet(() -> unseenWindow(held, says));
       case PolicyUnclear -> unclear(held).detail(says);
       case Paused -> paused(held);
+      case WorkloadsUnhealthy -> unhealthyWorkloads(held + " by a WorkloadCheck");
       case PreflightFailed ->
           Wait.of(Cause.PreflightFailed, held + " by its pre-flight checks")
               .about(facts.cluster())
@@ -181,11 +202,15 @@ final class RolloutWaits {
         facts.own(Groups.OPERATIONS, "UpgradeCheck").stream()
             .flatMap(Reported::all)
             .map(Reported::since);
+    Stream<String> workloads =
+        Stream.of(Reported.of(facts.cluster(), Clearance.CONDITION))
+            .filter(Reported::isTrue)
+            .map(Reported::since);
     Stream<String> times =
         Stream.of(member.pendingSince, member.startedAt, member.correctedAt, findOpening())
             .filter(Objects::nonNull)
             .map(time -> time.truncatedTo(ChronoUnit.SECONDS).toString());
-    return Stream.of(permits, checks, times).flatMap(some -> some);
+    return Stream.of(permits, checks, times, workloads).flatMap(some -> some);
   }
 
   /** The latest opening of the calendar within the last day; else null. */

@@ -20,6 +20,7 @@ import io.clusterapi.topology.TopologyCheck;
 import io.clusterapi.topology.extension.ClassVariables;
 import io.clusterapi.topology.extension.ExternalPatches;
 import io.clusterapi.topology.health.HealthExpressionRules;
+import io.clusterapi.topology.health.ObjectExpression;
 import io.clusterapi.topology.plan.AddonLabels;
 import io.clusterapi.topology.plan.ClassInUse;
 import io.clusterapi.topology.plan.CurrentTopology;
@@ -180,6 +181,7 @@ public final class Proposal {
     ObjectNode admitted = Admission.admit(kind, object, existing, FieldValidation.STRICT).object();
     refuse(
         key, HealthExpressionRules.problems(HealthExpressionRules.findAdded(admitted, existing)));
+    refuse(key, ObjectExpression.problems(admitted));
     if (kind.equals(CLASS)) {
       refuse(key, ClassCheck.problems(spec(admitted)));
     }

@@ -20,27 +20,33 @@ import java.util.function.Consumer;
  */
 final class JsonStream {
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final int MAX_OBJECT_BYTES = 32 << 20;
+  static final int MAX_OBJECT_BYTES = 32 << 20;
   private static final int MAX_MESSAGE_LENGTH = 500;
 
   private final ApiConnection connection;
   private final Consumer<JsonNode> receiver;
-  private final JsonObjects objects = new JsonObjects(MAX_OBJECT_BYTES);
+  private final JsonObjects objects;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
-  private JsonStream(ApiConnection connection, Consumer<JsonNode> receiver) {
+  private JsonStream(ApiConnection connection, int maxBytes, Consumer<JsonNode> receiver) {
+    this.objects = new JsonObjects(maxBytes);
     this.connection = connection;
     this.receiver = receiver;
   }
 
   /**
+   * @param maxBytes of one object
    * @param receiver may throw, which ends the request
    * @return completes after the last object was received; cancel it to end the request
    */
   @SuppressWarnings("FutureReturnValueIgnored")
   static CompletableFuture<Void> get(
-      ApiConnection connection, String path, Duration deadline, Consumer<JsonNode> receiver) {
-    JsonStream stream = new JsonStream(connection, receiver);
+      ApiConnection connection,
+      String path,
+      Duration deadline,
+      int maxBytes,
+      Consumer<JsonNode> receiver) {
+    JsonStream stream = new JsonStream(connection, maxBytes, receiver);
     Future<HttpClientRequest> opened = connection.open(path);
     long timer =
         connection.vertx().setTimer(deadline.toMillis(), id -> stream.fail(new TimeoutException()));

@@ -45,6 +45,8 @@ public final class ListAndWatch implements AutoCloseable {
   private final ApiConnection connection;
   private final String collection;
   private final Receiver receiver;
+  private final int pageItems;
+  private final int pageBytes;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private volatile CompletableFuture<Void> request;
   private volatile String version;
@@ -55,6 +57,18 @@ public final class ListAndWatch implements AutoCloseable {
    * @param collection a path, which may have a query
    */
   public ListAndWatch(ApiConnection connection, String collection, Receiver receiver) {
+    this(connection, collection, PAGE, JsonStream.MAX_OBJECT_BYTES, receiver);
+  }
+
+  /** The same with smaller pages. A larger page or event is a failure. */
+  public ListAndWatch(
+      ApiConnection connection,
+      String collection,
+      int pageItems,
+      int pageBytes,
+      Receiver receiver) {
+    this.pageItems = pageItems;
+    this.pageBytes = pageBytes;
     this.connection = connection;
     this.collection = collection;
     this.receiver = receiver;
@@ -88,7 +102,9 @@ public final class ListAndWatch implements AutoCloseable {
   private void list(String page) {
     nextPage = null;
     get(
-        "limit=" + PAGE + (page.isEmpty() ? "" : "&continue=" + URLEncoder.encode(page, UTF_8)),
+        "limit="
+            + pageItems
+            + (page.isEmpty() ? "" : "&continue=" + URLEncoder.encode(page, UTF_8)),
         PAGE_DEADLINE,
         this::takePage,
         () -> {
@@ -160,7 +176,7 @@ public final class ListAndWatch implements AutoCloseable {
       return;
     }
     String path = collection + (collection.contains("?") ? "&" : "?") + query;
-    CompletableFuture<Void> sent = JsonStream.get(connection, path, deadline, taker);
+    CompletableFuture<Void> sent = JsonStream.get(connection, path, deadline, pageBytes, taker);
     request = sent;
     if (ended.isDone()) {
       cancelRequest();

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Keeps a few fields of each item of a list. It builds no tree, whose size a cluster would choose.
@@ -20,6 +19,7 @@ final class ListedFields {
   private static final JsonFactory JSON =
       JsonFactory.builder().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES).build();
 
+  private final String array;
   private final List<String> paths;
   private final List<List<String>> items = new ArrayList<>();
   private String next;
@@ -28,7 +28,15 @@ final class ListedFields {
    * @param paths such as {@code metadata.name}
    */
   ListedFields(String... paths) {
-    this.paths = Stream.of(paths).map(path -> ".items." + path).toList();
+    this(".items", List.of(paths));
+  }
+
+  /**
+   * @param array the field that has the items, with a leading dot
+   */
+  ListedFields(String array, List<String> paths) {
+    this.array = array;
+    this.paths = paths.stream().map(path -> array + "." + path).toList();
   }
 
   /** The values of each item in the order of the paths; empty texts for absent fields. */
@@ -59,7 +67,7 @@ final class ListedFields {
     while (parser.nextToken() == JsonToken.FIELD_NAME) {
       String path = parent + "." + parser.currentName();
       JsonToken value = parser.nextToken();
-      if (value == JsonToken.START_ARRAY && path.equals(".items")) {
+      if (value == JsonToken.START_ARRAY && path.equals(array)) {
         readItems(parser);
       } else if (value == JsonToken.START_OBJECT && leadsToAField(path)) {
         readObject(parser, path, item);
@@ -87,7 +95,7 @@ final class ListedFields {
       }
       List<String> item = newItem();
       items.add(item);
-      readObject(parser, ".items", item);
+      readObject(parser, array, item);
     }
   }
 

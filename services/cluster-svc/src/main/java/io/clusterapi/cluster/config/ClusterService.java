@@ -4,6 +4,7 @@ import io.clusterapi.cluster.messaging.ClusterEvents;
 import io.clusterapi.cluster.planning.addon.HelmChartController;
 import io.clusterapi.cluster.planning.addon.HelmReleaseController;
 import io.clusterapi.cluster.planning.addon.ReleasePlanner;
+import io.clusterapi.cluster.planning.check.WorkloadCheckController;
 import io.clusterapi.cluster.planning.cluster.ClusterController;
 import io.clusterapi.cluster.planning.cluster.DeletionRequestController;
 import io.clusterapi.cluster.planning.extension.ExtensionConfigController;
@@ -48,6 +49,7 @@ public class ClusterService implements ServiceDefinition {
         new ExtensionConfigController(),
         new RolloutPolicyController(),
         new MaintenanceWindowController(),
+        new WorkloadCheckController(),
         new HelmChartController(),
         new HelmReleaseController(),
         new DeletionRequestController());

@@ -15,18 +15,22 @@ import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.admission.AdmissionRefused;
+import io.clusterapi.model.check.Clearance;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClass;
 import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.operations.MaintenanceWindow;
 import io.clusterapi.model.operations.RolloutPolicy;
+import io.clusterapi.model.operations.WorkloadCheck;
+import io.clusterapi.model.rollout.RolloutAnnotations;
 import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.model.schema.FieldValidation;
 import io.clusterapi.topology.ClassCheck;
 import io.clusterapi.topology.TopologyCheck;
 import io.clusterapi.topology.extension.ClassVariables;
 import io.clusterapi.topology.health.HealthExpressionRules;
+import io.clusterapi.topology.health.ObjectExpression;
 import io.clusterapi.topology.plan.ClassInUse;
 import io.clusterapi.topology.plan.CurrentTopology;
 import io.clusterapi.topology.variable.ObsoleteDefaults;
@@ -82,8 +86,11 @@ class TopologyAdmission extends ModelRules {
 
   @Override
   public Uni<List<String>> awaitEffect(StoredResource written) {
+    if (written.kind().type() == WorkloadCheck.class) {
+      return WindowInForce.await(store, written, Clearance.ANNOTATION);
+    }
     return written.kind().type() == MaintenanceWindow.class
-        ? WindowInForce.await(store, written)
+        ? WindowInForce.await(store, written, RolloutAnnotations.STATE)
         : PolicyInForce.await(store, written);
   }
 
@@ -103,6 +110,12 @@ class TopologyAdmission extends ModelRules {
 
   @Override
   public Uni<ObjectNode> completed(Kind kind, ObjectNode object, Optional<ObjectNode> existing) {
+    if (kind.type() == WorkloadCheck.class && isAdmitted(kind, object, existing)) {
+      return threads
+          .run(namespace(object), () -> ObjectExpression.problems(object))
+          .invoke(errors -> refuseIfAny(kind, object, errors))
+          .replaceWith(object);
+    }
     return kind.equals(CLUSTER) && existing.isPresent()
         ? ProtectedHolds.checkLabels(store, existing.get(), object)
             .chain(() -> new UnverifiedEndpoint(objects, threads).check(object, existing.get()))

@@ -9,8 +9,7 @@ import io.clusterapi.model.Kinds;
 import io.clusterapi.model.LabelSelectors;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.core.Cluster;
-import io.clusterapi.model.operations.MaintenanceWindow;
-import io.clusterapi.model.rollout.RolloutAnnotations;
+import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.smallrye.mutiny.Uni;
 import java.util.HashSet;
@@ -20,13 +19,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Waits until a written MaintenanceWindow holds its Clusters, so that it holds the next edit too.
+ * Waits until a written MaintenanceWindow or WorkloadCheck holds its Clusters, so that it holds the
+ * next edit too.
  */
 final class WindowInForce {
   private WindowInForce() {}
 
-  static Uni<List<String>> await(ResourceStore store, StoredResource written) {
-    MaintenanceWindow window = Mapper.fromTree(written.object(), MaintenanceWindow.class);
+  /**
+   * @param mark the annotation of a Cluster that it holds
+   */
+  static Uni<List<String>> await(ResourceStore store, StoredResource written, String mark) {
     Uni<?> planned =
         isPlanned(written)
             ? Uni.createFrom().voidItem()
@@ -38,7 +40,7 @@ final class WindowInForce {
                             && isPlanned(change.resource()))
                 .toUni();
     return planned
-        .chain(() -> awaitMarks(store, window))
+        .chain(() -> awaitMarks(store, written, mark))
         .replaceWith(List.<String>of())
         .ifNoItem()
         .after(PolicyInForce.PATIENCE)
@@ -46,9 +48,9 @@ final class WindowInForce {
         .onFailure()
         .recoverWithItem(
             List.of(
-                ("MaintenanceWindow %s is not in effect for all its Clusters yet: before"
+                ("%s %s is not in effect for all its Clusters yet: before"
                         + " you edit one, wait for its annotation %s")
-                    .formatted(written.name(), RolloutAnnotations.STATE)));
+                    .formatted(written.kind().kind(), written.name(), mark)));
   }
 
   private static boolean isPlanned(StoredResource window) {
@@ -56,35 +58,36 @@ final class WindowInForce {
         == window.object().at("/metadata/generation").asLong();
   }
 
-  private static Uni<?> awaitMarks(ResourceStore store, MaintenanceWindow window) {
+  private static Uni<?> awaitMarks(ResourceStore store, StoredResource written, String mark) {
+    LabelSelector selector =
+        Mapper.value(written.object().at("/spec/clusterSelector"), LabelSelector.class);
     Kind clusters = Kinds.of(Cluster.class);
-    Optional<String> namespace = Optional.of(window.getMetadata().getNamespace());
+    Optional<String> namespace = Optional.of(written.namespace());
     return store
         .list(new ResourceQuery(clusters, namespace, 0, Optional.empty()))
         .call(
             page -> {
               Set<String> unmarked =
                   page.items().stream()
-                      .filter(cluster -> lacksMark(cluster, window))
+                      .filter(cluster -> lacksMark(cluster, selector, mark))
                       .map(StoredResource::uid)
                       .collect(Collectors.toCollection(HashSet::new));
               return unmarked.isEmpty()
                   ? Uni.createFrom().voidItem()
                   : store
                       .watch(clusters, namespace, page.revision())
-                      .filter(change -> !lacksMark(change.resource(), window))
+                      .filter(change -> !lacksMark(change.resource(), selector, mark))
                       .invoke(change -> unmarked.remove(change.resource().uid()))
                       .filter(change -> unmarked.isEmpty())
                       .toUni();
             });
   }
 
-  private static boolean lacksMark(StoredResource cluster, MaintenanceWindow window) {
+  private static boolean lacksMark(StoredResource cluster, LabelSelector selector, String mark) {
     JsonNode metadata = cluster.object().path("metadata");
     return cluster.object().at("/status/initialization/controlPlaneInitialized").asBoolean()
         && !metadata.has("deletionTimestamp")
-        && !metadata.path("annotations").has(RolloutAnnotations.STATE)
-        && LabelSelectors.matches(
-            window.getSpec().clusterSelector, Mapper.value(metadata, ObjectMeta.class).getLabels());
+        && !metadata.path("annotations").has(mark)
+        && LabelSelectors.matches(selector, Mapper.value(metadata, ObjectMeta.class).getLabels());
   }
 }

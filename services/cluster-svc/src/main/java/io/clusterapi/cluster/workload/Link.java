@@ -1,6 +1,7 @@
 package io.clusterapi.cluster.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.cluster.check.CheckWatches;
 import io.clusterapi.cluster.fence.KubeconfigSecrets;
 import io.clusterapi.cluster.fence.MarkerProbe;
 import io.clusterapi.cluster.planning.state.WorkloadWatchRequest;
@@ -63,6 +64,7 @@ final class Link {
   private final ProbePace pace;
   private final Ticks ticks;
   private final EtcdPulse pulse;
+  private final CheckWatches checks;
 
   private WorkloadConnection connection;
   private NodeWatch watch;
@@ -113,9 +115,17 @@ final class Link {
     this.ticks = new Ticks(timers, System::nanoTime);
     boolean inDoubt = watchRequest.known().etcdInDoubt();
     this.pulse = new EtcdPulse(clusterKey.toString(), inDoubt, ticks, this::reportPulse);
+    this.checks =
+        new CheckWatches(
+            new CheckWatches.Tools(workers, timers, clock),
+            result -> observations.deliver(clusterKey, clusterUid, result));
     this.restoring = watchRequest.restoring();
     this.kubeadmConfigPresent = watchRequest.known().kubeadmConfig();
     this.everConnected = watchRequest.known().answered();
+  }
+
+  CheckWatches checks() {
+    return checks;
   }
 
   /** During a restore, the link tries as often as for a new cluster. */
@@ -287,6 +297,7 @@ final class Link {
       watch = attempt.watchNodes(new Listener(nodes, probes));
       probes.start();
       pulse.connect(attempt::readLeaseRenewal);
+      checks.connect(attempt.anyObjects());
     }
     if (!known) {
       checkKubeadmConfig(attempt, UNREAD);
@@ -382,6 +393,7 @@ final class Link {
     if (closed) {
       return;
     }
+    checks.reportLoss();
     report(false, message, certificateExpired);
     scheduleRetry();
   }
@@ -437,6 +449,7 @@ final class Link {
 
   private void disconnect() {
     pulse.disconnect();
+    checks.disconnect();
     if (probes != null) {
       probes.stop();
       probes = null;

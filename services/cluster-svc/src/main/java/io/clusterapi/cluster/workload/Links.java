@@ -1,6 +1,7 @@
 package io.clusterapi.cluster.workload;
 
 import io.clusterapi.cluster.fence.ClusterFence;
+import io.clusterapi.cluster.planning.check.CheckRequest;
 import io.clusterapi.cluster.planning.cluster.ClusterController;
 import io.clusterapi.cluster.planning.state.WorkloadWatchRequest;
 import io.clusterapi.cluster.planning.workload.NodesObservation;
@@ -124,9 +125,11 @@ class Links implements WatchRequestListener {
       ClusterKey clusterKey, String ownerUid, Map<String, Object> watchRequests) {
     WorkloadWatchRequest wanted =
         (WorkloadWatchRequest) watchRequests.get(ClusterController.WORKLOAD);
+    CheckRequest checks = (CheckRequest) watchRequests.get(CheckRequest.WATCH);
     Entry entry = links.get(ownerUid);
     if (entry != null && wanted != null && entry.watchRequest().hasSameTarget(wanted)) {
       entry.link().setRestoring(wanted.restoring());
+      entry.link().checks().request(checks);
       if (!wanted.digest().equals(entry.watchRequest().digest())) {
         links.put(ownerUid, new Entry(wanted, entry.link()));
         workers.execute(entry.link()::reload);
@@ -160,6 +163,7 @@ class Links implements WatchRequestListener {
               data -> fence.get().notice(clusterKey, ownerUid, data),
               pace);
       links.put(ownerUid, new Entry(wanted, link));
+      link.checks().request(checks);
       if (entry == null && wanted.allowsDelay()) {
         turns.await(ownerUid, link::open);
       } else {

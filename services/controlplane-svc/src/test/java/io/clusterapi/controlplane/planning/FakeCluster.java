@@ -134,6 +134,9 @@ public final class FakeCluster {
   /** Machines get stuck before kubeadm while this is set. */
   public boolean stuck;
 
+  /** Whether a healthy Machine has the condition Available. */
+  public boolean reportsAvailability;
+
   /** Whether the Nodes lack their providerID, so that no Machine finds its Node. */
   public boolean lacksCloudController;
 

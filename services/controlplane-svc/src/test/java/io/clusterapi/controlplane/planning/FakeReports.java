@@ -141,6 +141,14 @@ final class FakeReports {
               .setStatus(ConditionStatus.TRUE)
               .build());
     }
+    if (cluster.reportsAvailability
+        && cluster.machines.get(machine).joined
+        && !cluster.sick.contains(machine)) {
+      return List.of(
+          Condition.newBuilder(failed("Available", "Available"))
+              .setStatus(ConditionStatus.TRUE)
+              .build());
+    }
     return cluster.sick.contains(machine)
         ? List.of(
             Condition.newBuilder(failed("HealthCheckSucceeded", "UnhealthyNode"))

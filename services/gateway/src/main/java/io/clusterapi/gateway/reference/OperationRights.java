@@ -53,6 +53,8 @@ public final class OperationRights implements UserReview {
           List.of(Power.HOLD_CLUSTERS),
           "MaintenanceWindow",
           List.of(Power.HOLD_CLUSTERS),
+          "WorkloadCheck",
+          List.of(Power.HOLD_CLUSTERS, Power.READ_WORKLOADS),
           "UpgradeCheck",
           List.of(Power.PREPARE_UPGRADE));
 
@@ -68,6 +70,8 @@ public final class OperationRights implements UserReview {
             + " spec.clusterName"),
     DELETE_CLUSTER("it deletes the Cluster in spec.clusterName"),
     HOLD_CLUSTERS("spec decides when the namespace's Clusters roll out their changes"),
+    READ_WORKLOADS(
+        "it reads objects inside the namespace's Clusters with their kubeconfig Secrets"),
     PREPARE_UPGRADE("it inspects the Cluster in spec.clusterName as an upgrade does");
 
     private final String why;
@@ -81,7 +85,7 @@ public final class OperationRights implements UserReview {
      */
     List<Right> rights(String namespace, String cluster) {
       return switch (this) {
-        case READ_ALL_KEYS -> List.of(Source.secret(namespace, "").rightToRead());
+        case READ_ALL_KEYS, READ_WORKLOADS -> List.of(Source.secret(namespace, "").rightToRead());
         case READ_KEYS ->
             cluster.isEmpty()
                 ? READ_ALL_KEYS.rights(namespace, cluster)

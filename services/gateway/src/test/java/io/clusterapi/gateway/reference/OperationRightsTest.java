@@ -29,6 +29,7 @@ class OperationRightsTest {
         "CredentialRotation | patch clusters web,update secrets web-ca,update secrets web-etcd,update secrets web-proxy,update secrets web-sa",
         "RolloutPolicy | patch clusters",
         "MaintenanceWindow | patch clusters",
+        "WorkloadCheck | patch clusters,get secrets",
         "UpgradeCheck | patch clusters web",
         "DeletionRequest | delete clusters web"
       })

@@ -70,6 +70,7 @@ class ReferenceRightsTest {
               ".*/extraEnvs/0/valueFrom/.*",
               ".*/status/nodeRefs?",
               "Helm(Chart|Release)Proxy /spec/namespace",
+              "WorkloadCheck /spec/rules/0/namespace",
               "AWSManagedControlPlane(Template)? .*/(env/0/valueFrom/.*|accessScope/namespaces|encryptionConfig/resources|oidcIdentityProviderConfig|podIdentityAssociations)",
               "AWSFargateProfile /spec/selectors/0/namespace",
               "MachineDrainRule .*/namespaceSelector",

@@ -49,6 +49,7 @@ import io.clusterapi.model.admission.operations.OperationFields;
 import io.clusterapi.model.admission.operations.RolloutPolicyRules;
 import io.clusterapi.model.admission.operations.SnapshotStoreRules;
 import io.clusterapi.model.admission.operations.UpgradeCheckRules;
+import io.clusterapi.model.admission.operations.WorkloadCheckRules;
 import io.clusterapi.model.pinned.VersionWarnings;
 import io.clusterapi.model.rollout.HeldEdits;
 import io.clusterapi.model.rollout.LateEdits;
@@ -102,6 +103,7 @@ public final class Admission {
           Map.entry("EtcdRestore", new EtcdRestoreRules()),
           Map.entry("DeletionRequest", new DeletionRequestRules()),
           Map.entry("MaintenanceWindow", new MaintenanceWindowRules()),
+          Map.entry("WorkloadCheck", new WorkloadCheckRules()),
           Map.entry("RolloutPolicy", new RolloutPolicyRules()),
           Map.entry("UpgradeCheck", new UpgradeCheckRules()),
           Map.entry("ServiceAccount", new ServiceAccountRules()),

@@ -1,7 +1,9 @@
 package io.clusterapi.cluster.planning.cluster;
 
+import io.clusterapi.cluster.planning.check.CheckStep;
 import io.clusterapi.cluster.planning.extension.UpdaterMark;
 import io.clusterapi.cluster.planning.rollout.RolloutStep;
+import io.clusterapi.cluster.planning.state.CheckMemory;
 import io.clusterapi.cluster.planning.state.ClusterReason;
 import io.clusterapi.cluster.planning.state.ClusterSummary;
 import io.clusterapi.cluster.planning.state.Clusters;
@@ -34,6 +36,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.semver4j.Semver;
 
@@ -79,9 +82,11 @@ public final class ClusterController implements Controller<Cluster> {
     boolean deleting = cluster.getMetadata().getDeletionTimestamp() != null;
     ClusterMemory memory =
         snapshot.memory(cluster, ClusterMemory.class).orElse(ClusterMemory.NOTHING);
+    boolean paused = Obstacles.of(cluster, snapshot).stopAll();
+    CheckMemory checked = memory.checks();
+    memory = memory.withChecks(new CheckStep(cluster, snapshot, plan).plan(checked, paused));
     RolloutStep rollout = new RolloutStep(cluster, snapshot, plan);
     rollout.mark();
-    boolean paused = Obstacles.of(cluster, snapshot).stopAll();
     if (!paused) {
       UpdaterMark.plan(cluster, snapshot, plan);
       memory = TopologyStep.plan(cluster, snapshot, memory, plan);
@@ -92,6 +97,9 @@ public final class ClusterController implements Controller<Cluster> {
     }
     if (paused) {
       requestLink(cluster, summary, snapshot, plan);
+      if (!Objects.equals(checked, memory.checks())) {
+        plan.effect(new Effect.Remember(cluster, memory));
+      }
       ClusterConditions.setPaused(cluster, snapshot.now());
       ProgressConditions.update(cluster, summary, memory.topology(), snapshot.reportsProgress());
       return plan.build();

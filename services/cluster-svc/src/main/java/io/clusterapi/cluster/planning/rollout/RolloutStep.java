@@ -97,7 +97,8 @@ public final class RolloutStep {
     refresh
         .flatMap(due -> stateOf(cluster).map(state -> state.withRefresh(due)))
         .ifPresent(state -> RolloutAnnotations.write(cluster, RolloutAnnotations.STATE, state));
-    if (cluster.getSpec().topology != null && !stateOf(cluster).equals(readByTopology)) {
+    if ((cluster.getSpec().topology != null || memory.checks() != null)
+        && !stateOf(cluster).equals(readByTopology)) {
       // An object's own change does not plan it again.
       plan.wakeAt(snapshot.now());
     }

@@ -9,8 +9,8 @@ import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.operations.MaintenanceWindow;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 
-/** A window's request to count its Clusters. */
-record SelectedClusters(String namespace, LabelSelector selector) implements CountRequest {
+/** A window's or a check's request to count its Clusters. */
+public record SelectedClusters(String namespace, LabelSelector selector) implements CountRequest {
 
   static SelectedClusters of(MaintenanceWindow window) {
     return new SelectedClusters(

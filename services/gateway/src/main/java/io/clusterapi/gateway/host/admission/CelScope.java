@@ -2,15 +2,14 @@ package io.clusterapi.gateway.host.admission;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.google.protobuf.NullValue;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.topology.cel.BoundedCel;
 import io.clusterapi.topology.cel.CelFailure;
+import io.clusterapi.topology.cel.CelValues;
 import io.clusterapi.topology.limit.Budget;
 import io.clusterapi.topology.limit.LimitExceeded;
 import java.util.AbstractMap;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
@@ -40,9 +39,9 @@ final class CelScope {
   CelScope(ObjectNode request, CelAuthorizer authorizer) {
     this(new HashMap<>(), new Budget(TOTAL_BUDGET, "one request"));
     ObjectNode attributes = Mapper.json().createObjectNode().setAll(request);
-    values.put("object", toCel(attributes.remove("object")));
-    values.put("oldObject", toCel(attributes.remove("oldObject")));
-    values.put("request", toCel(attributes));
+    values.put("object", CelValues.of(attributes.remove("object")));
+    values.put("oldObject", CelValues.of(attributes.remove("oldObject")));
+    values.put("request", CelValues.of(attributes));
     values.put("authorizer", authorizer.withoutTarget());
     values.put("authorizer.requestResource", authorizer);
   }
@@ -55,8 +54,8 @@ final class CelScope {
   /** A scope with the same budget, and with the variables that only policies have. */
   CelScope forPolicy(JsonNode params, JsonNode namespace, JsonNode variables) {
     CelScope scope = new CelScope(new HashMap<>(values), total);
-    scope.values.put("params", toCel(params));
-    scope.values.put("namespaceObject", toCel(namespace));
+    scope.values.put("params", CelValues.of(params));
+    scope.values.put("namespaceObject", CelValues.of(namespace));
     scope.values.put("variables", scope.new LazyVariables(variables));
     return scope;
   }
@@ -111,24 +110,6 @@ final class CelScope {
 
   private static String firstLine(Exception error) {
     return String.valueOf(error.getMessage()).lines().findFirst().orElse("");
-  }
-
-  private static Object toCel(JsonNode value) {
-    if (value == null || value.isNull() || value.isMissingNode()) {
-      return NullValue.NULL_VALUE;
-    }
-    if (value.isObject()) {
-      Map<String, Object> fields = new LinkedHashMap<>();
-      value.properties().forEach(field -> fields.put(field.getKey(), toCel(field.getValue())));
-      return fields;
-    }
-    if (value.isArray()) {
-      return value.valueStream().map(CelScope::toCel).toList();
-    }
-    if (value.isNumber()) {
-      return value.isIntegralNumber() ? (Object) value.asLong() : (Object) value.asDouble();
-    }
-    return value.isBoolean() ? (Object) value.asBoolean() : value.asText();
   }
 
   /** The variables of a policy. Each is evaluated at its first use, so unused ones cannot fail. */
