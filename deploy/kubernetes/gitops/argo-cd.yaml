@@ -357,6 +357,23 @@ data:
     if get('Stalled').status == 'True' then return {status = 'Degraded', message = explain('Stalled')} end
     if get('Ready').status ~= 'True' then return {status = 'Progressing', message = explain('Ready')} end
     return {status = 'Healthy'}
+  resource.customizations.health.operations.clusterapi.io_WorkloadCheck: |
+    local status = obj.status or {}
+    local function get(name)
+      for _, c in ipairs((status.v1beta2 or status).conditions or {}) do
+        if c.type == name then return c end
+      end
+      return {}
+    end
+    local function explain(name)
+      local c = get(name)
+      return name .. ': ' .. (c.message ~= '' and c.message or c.reason or 'not reported yet')
+    end
+    if obj.metadata.deletionTimestamp ~= nil then return {status = 'Progressing', message = 'Being deleted'} end
+    if status.observedGeneration ~= obj.metadata.generation or (status.v1beta2 or status).conditions == nil then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if get('Stalled').status == 'True' then return {status = 'Degraded', message = explain('Stalled')} end
+    if get('Ready').status ~= 'True' then return {status = 'Progressing', message = explain('Ready')} end
+    return {status = 'Healthy'}
   resource.customizations.health.operations.clusterapi.io_UpgradeCheck: |
     local status = obj.status or {}
     local function get(name)

@@ -311,6 +311,21 @@ spec:
         !s.conditions.exists(c, c.type == 'Ready' && c.status == 'True') ? false :
         true)
   - apiVersion: operations.clusterapi.io/v1alpha1
+    kind: WorkloadCheck
+    failed: |
+      [has(status.v1beta2) ? status.v1beta2 : status].all(s,
+        has(metadata.deletionTimestamp) ? false :
+        !has(status.observedGeneration) || !has(s.conditions) ? false :
+        s.conditions.exists(c, c.type == 'Stalled' && c.status == 'True') ? true :
+        false)
+    current: |
+      [has(status.v1beta2) ? status.v1beta2 : status].all(s,
+        has(metadata.deletionTimestamp) ? false :
+        !has(status.observedGeneration) || !has(s.conditions) ? false :
+        s.conditions.exists(c, c.type == 'Stalled' && c.status == 'True') ? false :
+        !s.conditions.exists(c, c.type == 'Ready' && c.status == 'True') ? false :
+        true)
+  - apiVersion: operations.clusterapi.io/v1alpha1
     kind: UpgradeCheck
     failed: |
       [has(status.v1beta2) ? status.v1beta2 : status].all(s,
