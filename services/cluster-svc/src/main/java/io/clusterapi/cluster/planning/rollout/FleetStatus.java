@@ -172,8 +172,8 @@ final class FleetStatus {
           StageReason.UpToDate.name(),
           "%d of %d Clusters are up to date"
               .formatted(
-                  status.stages.stream().mapToInt(stage -> stage.upToDate).sum(),
-                  status.stages.stream().mapToInt(stage -> stage.clusters).sum()));
+                  stages.stream().mapToInt(stage -> stage.status().upToDate).sum(),
+                  stages.stream().mapToInt(stage -> stage.status().clusters).sum()));
     }
     RolloutPolicyStatus.Stage stage = current.get().status();
     if (RolloutControls.isPaused(policy)) {
