@@ -1,4 +1,4 @@
-# The IAM roles and instance profiles that clusters on AWS need. See docs/guide/first-cluster.md.
+# The IAM roles and instance profiles that clusters on AWS need. See docs/guide/aws.md.
 #   clusterawsadm bootstrap iam create-cloudformation-stack --config examples/clusterawsadm.yaml
 apiVersion: bootstrap.aws.infrastructure.cluster.x-k8s.io/v1beta1
 kind: AWSIAMConfiguration
