@@ -97,11 +97,13 @@ class RestoreSafetyTest {
           .atMost(Duration.ofSeconds(3))
           .untilAsserted(
               () ->
-                  assertThat(
-                          Conditions.message(
-                              Conditions.read(cluster.cluster().orElseThrow()), "Available"))
-                      .contains("clusterctl describe cluster lost -n default"));
-      assertThat(Commands.clusterctl(stack.local().kubeconfig(), 0, "describe cluster lost"))
+                  assertThat(availability(cluster))
+                      .contains("The hosts of all control-plane Machines are gone"));
+      // While the API server answers, another management plane may have replaced the hosts.
+      cluster.await(
+          "the next step",
+          () -> availability(cluster).contains("clusterctl describe cluster lost -n default"));
+      assertThat(Commands.clusterctl(stack.local().kubeconfig(), 3, "describe cluster lost"))
           .contains("clusterctl snapshot restore lost -n default");
     }
 
@@ -187,5 +189,9 @@ class RestoreSafetyTest {
 
   private static String nameOf(JsonNode object) {
     return object.at("/metadata/name").asText();
+  }
+
+  private static String availability(TestCluster cluster) {
+    return Conditions.message(Conditions.read(cluster.cluster().orElseThrow()), "Available");
   }
 }
