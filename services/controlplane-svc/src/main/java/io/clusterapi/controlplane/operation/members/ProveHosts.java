@@ -112,7 +112,6 @@ class ProveHosts implements HostAdopter {
   private static void checkKeys(
       Visit visit, KubeadmControlPlane controlPlane, ClusterSnapshot snapshot) {
     PublishedTrust trust = visit.connection().publishedTrust();
-    // An open rotation may have added an authority just after the backup. It will add another.
     boolean rotating =
         snapshot.all(CredentialRotation.class).stream()
             .anyMatch(one -> one.getStatus() == null || one.getStatus().finishedAt == null);
@@ -120,10 +119,12 @@ class ProveHosts implements HostAdopter {
         visit,
         CertificatePurpose.CLUSTER_CA,
         own ->
-            rotating
-                || trust.readClusterInfo().stream()
-                    .map(Pem::certificates)
-                    .allMatch(Pem.certificates(own.certificate())::containsAll));
+            trust.readClusterInfo().stream()
+                .map(Pem::certificates)
+                .allMatch(
+                    published ->
+                        HostProofs.isCurrentTrust(
+                            Pem.certificates(own.certificate()), published, rotating)));
     require(
         visit,
         CertificatePurpose.FRONT_PROXY_CA,

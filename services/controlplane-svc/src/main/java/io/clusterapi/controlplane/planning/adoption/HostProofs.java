@@ -73,6 +73,18 @@ public final class HostProofs {
             });
   }
 
+  /**
+   * Whether the backup's cluster CA still fits the cluster. An open rotation may have added a CA
+   * just after the backup, and will add another. But once it has begun to retire the CA that signs
+   * in the backup, the next API server rejects the management plane.
+   *
+   * @param stored the CAs in the backup's Secret, beginning with the one that signs
+   * @param published the CAs that the cluster gives to joining Nodes
+   */
+  public static <T> boolean isCurrentTrust(List<T> stored, List<T> published, boolean rotating) {
+    return rotating ? published.contains(stored.get(0)) : stored.containsAll(published);
+  }
+
   private YoungerHost prove(YoungerHost host) {
     List<NodeObservation> found = findNodes(host);
     if (found.size() != 1) {

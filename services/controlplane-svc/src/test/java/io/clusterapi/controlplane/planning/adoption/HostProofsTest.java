@@ -21,11 +21,31 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HostProofsTest {
 
   private final List<NodeObservation> nodes = new ArrayList<>();
   private final List<EtcdMember> members = new ArrayList<>();
+
+  @ParameterizedTest
+  @CsvSource({
+    "old, old, false, true",
+    "old, old new, false, false",
+    "old, old new, true, true",
+    "old new, new old, true, true",
+    "old new, new, true, false",
+    "new old, new, true, true",
+    "new old, old, true, false"
+  })
+  void aBackupFitsUntilTheClusterDropsTheCaThatSignsInIt(
+      String stored, String published, boolean rotating, boolean fits) {
+    assertThat(
+            HostProofs.isCurrentTrust(
+                List.of(stored.split(" ")), List.of(published.split(" ")), rotating))
+        .isEqualTo(fits);
+  }
 
   @Test
   void aHostNeedsItsNodeAndInTheControlPlaneItsVote() {
