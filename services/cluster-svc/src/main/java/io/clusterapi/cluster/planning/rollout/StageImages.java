@@ -177,7 +177,7 @@ final class StageImages {
       if (round.hasRefreshFailed(user)
           && !refresh.beganForAge
           && (refresh.turn.begun == null || refresh.begunWith.containsValue(pinned))) {
-        return !refresh.reverting;
+        return !refresh.reverting || !proved.contains(pinned);
       }
       return !proved.contains(pinned)
           && (stage.hasFailed(user)
@@ -286,6 +286,11 @@ final class StageImages {
           .filter(
               name ->
                   isAllowed(name) && offers.stream().allMatch(offered -> offered.contains(name)))
+          // A skip must not lead back to an image that has failed.
+          .filter(
+              name ->
+                  !failed.contains(name)
+                      || users.stream().anyMatch(user -> name.equals(of(user).pinned())))
           .findFirst();
     }
 

@@ -199,8 +199,10 @@ class RefreshTest {
     assertThat(Mapper.toTree(fleet.policy()).toString()).doesNotContain("refresh", "images");
   }
 
+  /** With the first two, the replacement of a skipped image fails too. */
   static LongStream seeds() {
-    return LongStream.range(0, Integer.getInteger("capi.refresh.seeds", 5));
+    return LongStream.concat(
+        LongStream.of(14, 40), LongStream.range(0, Integer.getInteger("capi.refresh.seeds", 3)));
   }
 
   /** Images, skips, holds, pauses, edits and repairs come at random times. */
@@ -307,7 +309,13 @@ class RefreshTest {
 
   private void assertAllRun(String image) {
     assertThat(fleet.members.keySet().stream().map(name -> workers(name).runs()))
-        .as(() -> Mapper.toTree(fleet.policy()).toString())
+        .as(
+            () ->
+                "%s%n%s%n%s"
+                    .formatted(
+                        Mapper.toTree(fleet.policy()).at("/status/images"),
+                        workers("a1").boots,
+                        fleet.members.get("a1").world.cluster().getMetadata().getAnnotations()))
         .isEqualTo(Collections.nCopies(fleet.members.size(), List.of(image)));
   }
 
