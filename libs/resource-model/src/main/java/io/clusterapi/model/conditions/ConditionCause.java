@@ -48,6 +48,8 @@ public record ConditionCause(Code code, String subject, String message) {
     KubeletVersionDiffers,
     /** A preflight check blocks scaling or an in-place update. */
     PreflightFailed,
+    /** A RolloutPolicy replaces a Machine for its age or image. */
+    RefreshDue,
     /** The API server presents an expired certificate. */
     ServerCertificateExpired,
     /** An upgrade waits for its etcd snapshot. */

@@ -60,6 +60,7 @@ public final class LegacyMessages {
               any ->
                   message.contains("is blocked because")
                       || message.contains("Updates in place wait: "));
+      case RefreshDue -> Optional.empty();
       case ServerCertificateExpired ->
           plain.filter(any -> message.contains("the server's certificate has expired"));
       case VersionPending ->

@@ -21,6 +21,7 @@ import io.clusterapi.model.core.ContractVersionedObjectReference;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineReadinessGate;
 import io.clusterapi.model.core.MachineStatus;
+import io.clusterapi.model.rollout.MachineRefresh;
 import io.clusterapi.model.runtime.InPlaceMarks;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
@@ -234,6 +235,9 @@ public final class MachineConditions {
               false,
               MachineReason.NotUpToDate.name(),
               "* " + String.join("\n* ", summary.outdated()));
+      if (summary.outdated().contains(MachineRefresh.OUTDATED)) {
+        ConditionCause.of(ConditionCause.Code.RefreshDue).addTo(outdated);
+      }
       return summary.outdated().contains(RolloutReasons.ROTATED)
           ? ConditionCause.of(ConditionCause.Code.CredentialsRotated).addTo(outdated)
           : outdated;

@@ -32,7 +32,7 @@ import io.clusterapi.machine.planning.state.NodeInfos;
 import io.clusterapi.machine.planning.state.Objects;
 import io.clusterapi.machine.planning.state.Providers;
 import io.clusterapi.machine.planning.state.RotatedWorkers;
-import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.model.core.ContractVersionedObjectReference;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineAddress;
@@ -110,8 +110,7 @@ public final class MachineController implements Controller<Machine> {
       return isOf(machine, deployment)
           && (deployment.getStatus() == null
               || RotatedWorkers.outdates(deployment, machine)
-              || RefreshStart.of(deployment).isPresent()
-              || Conditions.isFalse(MachineConditions.conditions(machine), "UpToDate")
+              || hasRefreshChanged(deployment, machine)
               || !deployment
                   .getMetadata()
                   .getGeneration()
@@ -134,6 +133,16 @@ public final class MachineController implements Controller<Machine> {
     return change instanceof ClusterDesired
         || change instanceof ClusterObserved
         || change instanceof WorkloadObserved;
+  }
+
+  /** Whether a refresh has begun or ended, and the Machine's condition does not show it yet. */
+  private static boolean hasRefreshChanged(MachineDeployment deployment, Machine machine) {
+    Optional<RefreshStart> start = RefreshStart.of(deployment);
+    return ConditionCause.find(
+                MachineConditions.conditions(machine), "UpToDate", ConditionCause.Code.RefreshDue)
+            .isPresent()
+        ? start.isEmpty()
+        : start.filter(found -> found.outdates(machine)).isPresent();
   }
 
   @Override

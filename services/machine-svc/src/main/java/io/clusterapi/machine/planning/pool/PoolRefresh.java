@@ -69,7 +69,8 @@ final class PoolRefresh {
     if (group.isEmpty()) {
       return RefreshGate.Facts.EXEMPT;
     }
-    // An instance that started before the provider had the new image is newer than the order.
+    // The provider does not say why it calls an instance outdated, so the refresh takes all of
+    // them.
     boolean outdated =
         isOrdered()
             && (machines.stream().anyMatch(this::outdates)
