@@ -177,13 +177,13 @@ io.clusterapi:
         additionalProperties:
           properties:
             standing: {properties: {cluster: string, policy: string, stage: string, state: string, change: string, machines: integer,
-                                    version: string, message: string, rotating: boolean, deferred: string}}
+                                    version: string, message: string, rotating: boolean, deferred: string, cause: string}}
             waiting: {properties: {reason: string, message: string, until: time}}
             unfinished: boolean
       policies:
         additionalProperties:
           properties:
-            summary: {properties: {name: string, state: string, reason: string, message: string, stages: [AnyObject], warning: string}}
+            summary: {properties: {name: string, state: string, reason: string, message: string, stages: [AnyObject], warning: string, images: [AnyObject]}}
             marks: Texts
 
   UpgradeRequest:

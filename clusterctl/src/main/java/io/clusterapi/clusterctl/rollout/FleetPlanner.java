@@ -6,6 +6,7 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.operations.MaintenanceWindow;
 import io.clusterapi.model.operations.RolloutPolicy;
+import io.clusterapi.model.rollout.ClusterRollout;
 import io.clusterapi.model.rollout.MaintenanceCalendar;
 import io.clusterapi.model.rollout.Rollouts;
 import io.clusterapi.model.rollout.StageMember;
@@ -129,7 +130,10 @@ final class FleetPlanner {
     if (proposed.isEmpty() && own.hasBegun() && standing.state() == Standing.State.Failed) {
       obstacles.add("a fix, a revert or a skip");
     }
-    Optional<StageMember> reported = StageMember.of(metadata);
+    ClusterRollout front =
+        ClusterRollout.of(metadata.getAnnotations()).orElse(ClusterRollout.IDLE).inFront();
+    Optional<StageMember> reported =
+        StageMember.of(metadata).map(any -> StageMember.of(metadata, front));
     Instant since =
         reported.filter(any -> proposed.isEmpty()).map(found -> found.pendingSince).orElse(now);
     String version =

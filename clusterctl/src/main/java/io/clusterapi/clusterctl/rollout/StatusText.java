@@ -85,6 +85,7 @@ public final class StatusText {
           policy.message().contains(message) ? "" : message);
     }
     addBlock(fit(table.lines(), "MESSAGE"));
+    addImages(policy.images());
     List<String> order = policy.stages().stream().map(stage -> stage.name).toList();
     addClusters(
         clusters.stream()
@@ -93,6 +94,27 @@ public final class StatusText {
                     .thenComparing(one -> order.indexOf(one.stage())))
             .toList());
     addBlock(suggest(policy, clusters));
+  }
+
+  private void addImages(List<RolloutPolicyStatus.Image> images) {
+    if (images.isEmpty()) {
+      return;
+    }
+    TextTable table = new TextTable("STAGE", "IMAGE", "LOOKUP", "MESSAGE");
+    images.stream()
+        .limit(most)
+        .forEach(
+            image ->
+                table.add(
+                    image.stage,
+                    Objects.toString(image.target, Objects.toString(image.initial, "")),
+                    image.lookup,
+                    Objects.toString(image.message, "")));
+    List<String> block = fit(table.lines(), "MESSAGE");
+    if (images.size() > most) {
+      block.add(Words.more(images.size() - most));
+    }
+    addBlock(block);
   }
 
   private void addClusters(List<Standing> clusters) {

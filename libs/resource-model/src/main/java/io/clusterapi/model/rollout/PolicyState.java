@@ -19,7 +19,8 @@ public record PolicyState(
     String reason,
     String message,
     List<RolloutPolicyStatus.Stage> stages,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) String warning) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) String warning,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RolloutPolicyStatus.Image> images) {
 
   /** From the best to the worst. The names are those of the output. */
   public enum State {
@@ -30,9 +31,10 @@ public record PolicyState(
     Stopped
   }
 
-  /** The JSON form omits an empty warning. */
+  /** The JSON form omits an empty warning, and an empty list of images. */
   public PolicyState {
     warning = Objects.toString(warning, "");
+    images = images == null ? List.of() : images;
   }
 
   static PolicyState of(RolloutPolicy policy) {
@@ -46,7 +48,8 @@ public record PolicyState(
         progress.reason(),
         progress.message(),
         stages,
-        status == null ? "" : Conditions.message(status.conditions, Rollouts.GATES_KNOWN));
+        status == null ? "" : Conditions.message(status.conditions, Rollouts.GATES_KNOWN),
+        status == null ? null : status.images);
   }
 
   private static State stateOf(
