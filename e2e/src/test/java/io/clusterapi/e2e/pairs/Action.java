@@ -11,7 +11,8 @@ enum Action {
   REMEDIATE(0, (site, name) -> ClusterErrands.remediate(site)),
   MOVE(0, (site, name) -> new MoveErrand(site)),
   RESTORE_PLANE(0, PlaneErrand::new),
-  DELETE(1, (site, name) -> ClusterErrands.delete(site));
+  DELETE(1, (site, name) -> ClusterErrands.delete(site)),
+  AGE(1, (site, name) -> new AgeErrand(site));
 
   /** How often it may end each Machine. A restore may make a rotation repeat its phase. */
   final int rounds;

@@ -58,7 +58,7 @@ final class Story {
     site.random = random;
     site.habits = Habit.choose(random);
     System.out.println("The user's habits: " + site.habits);
-    prepare();
+    prepare(actions);
     if (site.habits.contains(Habit.BREAKS_THE_BOOT)) {
       errands.add(new BrokenEdit(site));
       giveHeadStart();
@@ -84,13 +84,16 @@ final class Story {
     }
   }
 
-  private void prepare() throws Exception {
+  private void prepare(List<Action> actions) throws Exception {
     site.create();
     site.cluster().awaitReady(site.controlPlane, site.allWorkers());
     firstKubeconfig = site.cluster().kubeconfig();
     site.workload()
         .create(
             yaml("{apiVersion: v1, kind: ConfigMap, metadata: {namespace: default, name: data}}"));
+    if (actions.contains(Action.AGE)) {
+      AgeErrand.prepare(site);
+    }
     site.takeSnapshot();
     if (site.shape.held()) {
       site.demandApproval();
