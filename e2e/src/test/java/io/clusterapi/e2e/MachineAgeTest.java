@@ -159,13 +159,14 @@ class MachineAgeTest extends HeldClustersCase {
     return cluster.machines().stream().map(HeldClustersCase::name).sorted().toList();
   }
 
+  /** The spec of a MachinePool lists its instances, so its generation changes with them. */
   private List<JsonNode> generations() {
     return Stream.concat(
             both.stream().map(cluster -> cluster.cluster().orElseThrow()),
             both.stream()
                 .flatMap(
                     cluster ->
-                        Stream.of("KubeadmControlPlane", "MachineDeployment", "MachinePool")
+                        Stream.of("KubeadmControlPlane", "MachineDeployment")
                             .flatMap(kind -> new ClassCluster(stack, cluster).all(kind).stream())))
         .map(object -> object.at("/metadata/generation"))
         .toList();
