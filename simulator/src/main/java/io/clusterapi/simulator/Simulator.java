@@ -9,6 +9,7 @@ import io.clusterapi.simulator.cloud.Ledger;
 import io.clusterapi.simulator.cloud.World;
 import io.clusterapi.simulator.docker.EngineApi;
 import io.clusterapi.simulator.http.CloudApi;
+import io.clusterapi.simulator.http.ImageControls;
 import io.clusterapi.simulator.http.ResourceReport;
 import io.clusterapi.simulator.http.SimulatedCloud;
 import io.clusterapi.simulator.http.SimulatorServer;
@@ -133,6 +134,7 @@ public final class Simulator implements AutoCloseable {
     List<CloudApi> apis = new ArrayList<>(List.of(new EngineApi(world, faults, scheduler)));
     apis.add(new RegistryApi(world, faults));
     apis.add(aks.controls());
+    apis.add(new ImageControls(world));
     apis.add(new ResourceReport(world, ledger));
     if (kubeadm instanceof WorkloadClusters clusters) {
       apis.add(new EtcdControls(clusters));

@@ -164,6 +164,20 @@ public final class SimulatedClouds implements AutoCloseable {
     send("PUT", "/etcd/" + cluster, JSON.writeValueAsString(contents));
   }
 
+  /** Publishes a machine image; see the simulator's README. */
+  public void publishImage(String cloud, String name, Map<String, Object> fields)
+      throws IOException, InterruptedException {
+    send("PUT", imagePath(cloud, name), JSON.writeValueAsString(fields));
+  }
+
+  public void deleteImage(String cloud, String name) throws IOException, InterruptedException {
+    send("DELETE", imagePath(cloud, name), "");
+  }
+
+  private static String imagePath(String cloud, String name) {
+    return "/images/" + cloud + "/" + name.replaceFirst("^/", "");
+  }
+
   /** Acts on a cluster as AKS itself or another person would; see the simulator's README. */
   public void controlAks(String cluster, Map<String, Object> order)
       throws IOException, InterruptedException {

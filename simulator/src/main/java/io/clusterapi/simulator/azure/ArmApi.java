@@ -211,6 +211,17 @@ public final class ArmApi implements CloudApi {
       ObjectNode all = world.read(view -> new SubscriptionLimits(faults, view, id).list());
       return json(200, firstPage(request, all).toString(), Map.of());
     }
+    Optional<JsonNode> published =
+        request.path().matches("(?i).*(galleries|/publishers)/.*")
+            ? world.read(view -> new PublishedVersions(view).read(request.path()))
+            : Optional.empty();
+    if (published.isPresent()) {
+      JsonNode found =
+          published.get() instanceof ObjectNode one ? firstPage(request, one) : published.get();
+      return found.isMissingNode()
+          ? error(404, "NotFound", "The image was not found.")
+          : json(200, found.toString(), Map.of());
+    }
     Optional<Boolean> image = Images.isPublished(request.path());
     if (image.isPresent()) {
       return image.get()

@@ -1,6 +1,7 @@
 package io.clusterapi.simulator.azure;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.simulator.cloud.PublishedImage;
 import io.clusterapi.simulator.cloud.Resource;
 import io.clusterapi.simulator.cloud.World;
 import io.clusterapi.simulator.machine.BootFailure;
@@ -28,7 +29,7 @@ final class AzureMachines {
   }
 
   void powerOn(Resource machine) {
-    Machine described = machine(machine);
+    Machine described = machine(machine).crashing(machine.secret(PublishedImage.CRASHES));
     registry.powerOn(described, new Boot(machine, described));
   }
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.simulator.cloud.Documents;
+import io.clusterapi.simulator.cloud.PublishedImage;
 import io.clusterapi.simulator.cloud.Resource;
 import java.util.Base64;
 import java.util.List;
@@ -97,9 +98,8 @@ public final class ComputeShapes {
       return changed(document, properties, existing.get());
     }
     Sizes.check(call, document, properties);
-    String version = image(properties);
-    ObjectNode hidden = os(properties);
-    hidden.put("kubernetesVersion", version);
+    ObjectNode image = image(call, document, properties);
+    ObjectNode hidden = os(properties).setAll(image);
     hidden.put("power", "on");
     placement(document, properties);
     identities(document);
@@ -133,17 +133,33 @@ public final class ComputeShapes {
     return null;
   }
 
-  static String image(ObjectNode properties) {
+  /** Chooses the image's exact version, and returns the hidden fields that follow from it. */
+  static ObjectNode image(ArmCall call, JsonNode document, ObjectNode properties) {
     JsonNode image = properties.at("/storageProfile/imageReference");
-    return Images.kubernetesVersion(image, properties.at("/osProfile/customData").asText())
-        .orElseThrow(
-            () ->
-                new ArmError(
-                    404,
-                    "GalleryImageNotFound",
-                    "The gallery image %s is not available."
-                        .formatted(
-                            image.path("communityGalleryImageId").asText(image.toString()))));
+    PublishedVersions published = new PublishedVersions(call.view());
+    Optional<ObjectNode> found =
+        published.covers(image)
+            ? published
+                .resolve(image, document.path("location").asText())
+                .map(version -> boot(version, (ObjectNode) image))
+            : Images.kubernetesVersion(image, properties.at("/osProfile/customData").asText())
+                .map(version -> object("kubernetesVersion", version));
+    return found.orElseThrow(
+        () ->
+            new ArmError(
+                404,
+                "GalleryImageNotFound",
+                "The gallery image %s is not available."
+                    .formatted(image.path("communityGalleryImageId").asText(image.toString()))));
+  }
+
+  private static ObjectNode boot(PublishedImage version, ObjectNode reference) {
+    reference.put("exactVersion", PublishedVersions.version(version));
+    return object(
+        "kubernetesVersion",
+        version.kubernetesVersion(),
+        PublishedImage.CRASHES,
+        version.crashes());
   }
 
   static ObjectNode os(ObjectNode properties) {

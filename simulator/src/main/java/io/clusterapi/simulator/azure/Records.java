@@ -1,7 +1,9 @@
 package io.clusterapi.simulator.azure;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.simulator.cloud.LedgerEntry;
+import io.clusterapi.simulator.cloud.PublishedImage;
 import io.clusterapi.simulator.cloud.Resource;
 import java.util.HashMap;
 import java.util.Map;
@@ -25,6 +27,7 @@ public final class Records {
       ArmCall call, String action, String id, String type, ObjectNode shown) {
     Map<String, String> tags = new HashMap<>();
     shown.path("tags").fields().forEachRemaining(t -> tags.put(t.getKey(), t.getValue().asText()));
+    JsonNode image = shown.at("/properties/storageProfile/imageReference");
     call.transaction()
         .record(
             new LedgerEntry(
@@ -42,6 +45,8 @@ public final class Records {
                 tags,
                 "",
                 action,
-                Map.of()));
+                image.isObject() && action.equals(LedgerEntry.CREATE)
+                    ? Map.of(PublishedImage.LEDGER_DETAIL, PublishedVersions.pathOf(image))
+                    : Map.of()));
   }
 }

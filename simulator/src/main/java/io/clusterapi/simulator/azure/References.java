@@ -13,6 +13,7 @@ import java.util.Optional;
 /** Which resources name which others: what is named must exist, and may not be deleted. */
 final class References {
   private static final List<String> ID_FIELDS = List.of("id", "vnetSubnetID", "podSubnetID");
+  private static final String GALLERIES = "Microsoft.Compute/galleries/";
 
   private References() {}
 
@@ -67,6 +68,10 @@ final class References {
   }
 
   private static boolean exists(ArmCall call, ArmId id) {
+    // A machine checks its image itself, and Azure has another error for that.
+    if (id.type().regionMatches(true, 0, GALLERIES, 0, GALLERIES.length())) {
+      return true;
+    }
     if (call.find(id).isPresent() || AzureInventory.isIdentity(id.text())) {
       return true;
     }

@@ -72,8 +72,8 @@ final class ScaleSets {
     }
     Sizes.check(call, document, machine);
     ComputeShapes.identities(document);
-    String version = ComputeShapes.image(machine);
-    ObjectNode hidden = ComputeShapes.os(machine).put("kubernetesVersion", version);
+    ObjectNode image = ComputeShapes.image(call, document, machine);
+    ObjectNode hidden = ComputeShapes.os(machine).setAll(image);
     document.withObject(PROFILE + "/osProfile").remove(ComputeShapes.SECRETS);
     document.put("etag", etag());
     return hidden;
@@ -203,6 +203,10 @@ final class ScaleSets {
       shown.set("zones", array(zones.get(number % zones.size()).asText()));
     }
     ObjectNode hidden = set.hidden().deepCopy().put("power", "on");
+    if (new PublishedVersions(call.view())
+        .covers(properties.at("/storageProfile/imageReference"))) {
+      hidden.setAll(ComputeShapes.image(call, set.shown(), properties));
+    }
     Resource place = call.find(ArmId.parse(subnet.at("/subnet/id").asText())).orElseThrow();
     Set<String> taken = BalancerShapes.addressesOfOthers(call, place);
     hidden

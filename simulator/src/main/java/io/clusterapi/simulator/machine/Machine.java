@@ -33,6 +33,9 @@ public record Machine(
     MachineFiles files,
     Optional<String> windowsServer) {
 
+  /** The file that names the container image whose Pods crash on this machine. */
+  private static final String CRASHES = "/etc/simulator/crashes";
+
   /** A machine with Linux. */
   public Machine(
       String id,
@@ -59,6 +62,22 @@ public record Machine(
         instanceType,
         files,
         Optional.empty());
+  }
+
+  /**
+   * Lets the Pods with this container image crash, as a defect of the machine's image would.
+   *
+   * @param containerImage empty for none
+   */
+  public Machine crashing(String containerImage) {
+    if (!containerImage.isEmpty()) {
+      files.write(CRASHES, containerImage);
+    }
+    return this;
+  }
+
+  public Optional<String> findCrashingImage() {
+    return files.readText(CRASHES);
   }
 
   public boolean isWindows() {

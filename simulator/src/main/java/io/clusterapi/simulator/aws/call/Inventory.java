@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /** What the simulated AWS offers: regions, zones, images, machine sizes, instance profiles. */
 public final class Inventory {
   /** The account that publishes the images of Cluster API machines. */
-  private static final String IMAGE_OWNER = "819546954734";
+  public static final String IMAGE_OWNER = "819546954734";
 
   private static final String EKS_OWNER = "602401143452";
 
@@ -251,8 +251,7 @@ public final class Inventory {
         .formatted(architecture, variant, version, UBUNTU_DATE);
   }
 
-  /** The image with the id in the region. */
-  public static Optional<Image> image(String region, String id) {
+  private static Optional<Image> image(String region, String id) {
     return images(region).stream().filter(image -> image.id().equals(id)).findFirst();
   }
 
@@ -262,7 +261,7 @@ public final class Inventory {
     return new Image(id(region, name), IMAGE_OWNER, name, architecture, version);
   }
 
-  private static String id(String region, String name) {
+  public static String id(String region, String name) {
     String seed = region + "/" + name;
     String digits = UUID.nameUUIDFromBytes(seed.getBytes(StandardCharsets.UTF_8)).toString();
     return "ami-0" + digits.replace("-", "").substring(0, 16);

@@ -27,7 +27,20 @@ public final class Records {
       ObjectNode shown,
       Map<String, String> tags,
       String token) {
-    record(call, LedgerEntry.CREATE, type, id, name, tags, token);
+    return create(call, type, id, name, shown, tags, token, Map.of());
+  }
+
+  /** The same, with further facts for the ledger. */
+  public static Resource create(
+      Call call,
+      ResourceType type,
+      String id,
+      String name,
+      ObjectNode shown,
+      Map<String, String> tags,
+      String token,
+      Map<String, String> detail) {
+    record(call, LedgerEntry.CREATE, type, id, name, tags, token, detail);
     return call.transaction().create(call.scope(), type.type(), id, shown, Documents.object());
   }
 
@@ -50,7 +63,7 @@ public final class Records {
               ? Tags.of(resource.shown().path("tagSet"))
               : Tags.of(resource.hidden().path("tags"));
       String name = tags.getOrDefault("Name", resource.secret("name"));
-      record(call, LedgerEntry.DELETE, type, resource.id(), name, tags, "");
+      record(call, LedgerEntry.DELETE, type, resource.id(), name, tags, "", Map.of());
     }
   }
 
@@ -61,7 +74,8 @@ public final class Records {
       String id,
       String name,
       Map<String, String> tags,
-      String token) {
+      String token,
+      Map<String, String> detail) {
     call.transaction()
         .record(
             new LedgerEntry(
@@ -76,6 +90,6 @@ public final class Records {
                 tags,
                 token,
                 action,
-                Map.of()));
+                detail));
   }
 }

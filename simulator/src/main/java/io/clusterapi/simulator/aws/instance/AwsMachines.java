@@ -2,6 +2,7 @@ package io.clusterapi.simulator.aws.instance;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.simulator.aws.call.Call;
+import io.clusterapi.simulator.cloud.PublishedImage;
 import io.clusterapi.simulator.cloud.Resource;
 import io.clusterapi.simulator.cloud.World;
 import io.clusterapi.simulator.machine.Machine;
@@ -24,7 +25,9 @@ public final class AwsMachines {
   }
 
   void powerOn(Resource instance) {
-    registry.powerOn(machine(instance), new InstanceBoot(world, instance));
+    registry.powerOn(
+        machine(instance).crashing(instance.secret(PublishedImage.CRASHES)),
+        new InstanceBoot(world, instance));
   }
 
   void powerOff(Resource instance) {

@@ -14,6 +14,7 @@ import io.clusterapi.simulator.aws.call.Inventory;
 import io.clusterapi.simulator.cloud.WildcardPattern;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Describes what is on offer: regions, zones, images, machine sizes. */
 public final class Catalogue {
@@ -141,30 +142,35 @@ public final class Catalogue {
   private ObjectNode images(Call call) {
     List<String> owners = call.parameters().list("Owner");
     List<String> ids = call.parameters().list("ImageId");
+    Amis amis = new Amis(call);
     for (String id : ids) {
-      if (Inventory.image(call.region(), id).isEmpty()) {
+      if (amis.find(id).isEmpty()) {
         throw noImage(id);
       }
     }
     // A region has a thousand images. Only those with a wanted name get a document.
-    List<WildcardPattern> names =
-        call.parameters().groups("Filter").stream()
-            .filter(filter -> filter.get("Name", "").equals("name"))
-            .flatMap(filter -> filter.list("Value").stream())
-            .map(WildcardPattern::new)
-            .toList();
+    Predicate<String> names = matcher(call, "name");
+    Predicate<String> filteredIds = matcher(call, "image-id");
     ArrayNode answer = array();
     List<ObjectNode> images =
-        Inventory.images(call.region()).stream()
-            .filter(
-                image ->
-                    names.isEmpty() || names.stream().anyMatch(name -> name.matches(image.name())))
+        amis.all()
+            .filter(image -> names.test(image.name()) && filteredIds.test(image.id()))
             .filter(image -> owners.isEmpty() || owners.contains(image.owner()))
-            .filter(image -> ids.isEmpty() || ids.contains(image.id()))
-            .map(Inventory::document)
+            .filter(image -> ids.isEmpty() ? amis.isSearchable(image) : ids.contains(image.id()))
+            .map(amis::document)
             .toList();
     IMAGES.apply(call, images, image -> image).forEach(answer::add);
     return object("imagesSet", answer);
+  }
+
+  private static Predicate<String> matcher(Call call, String name) {
+    List<WildcardPattern> patterns =
+        call.parameters().groups("Filter").stream()
+            .filter(filter -> filter.get("Name", "").equals(name))
+            .flatMap(filter -> filter.list("Value").stream())
+            .map(WildcardPattern::new)
+            .toList();
+    return text -> patterns.isEmpty() || patterns.stream().anyMatch(one -> one.matches(text));
   }
 
   static AwsError noImage(String id) {

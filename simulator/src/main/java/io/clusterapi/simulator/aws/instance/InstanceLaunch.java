@@ -21,6 +21,7 @@ import io.clusterapi.simulator.aws.network.Addresses;
 import io.clusterapi.simulator.aws.network.Ipv6Blocks;
 import io.clusterapi.simulator.aws.network.NetworkInterfaces;
 import io.clusterapi.simulator.cloud.Documents;
+import io.clusterapi.simulator.cloud.PublishedImage;
 import io.clusterapi.simulator.cloud.Resource;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -72,7 +73,7 @@ public final class InstanceLaunch {
     }
     String imageId = parameters.require("ImageId");
     Inventory.Image image =
-        Inventory.image(call.region(), imageId).orElseThrow(() -> Catalogue.noImage(imageId));
+        new Amis(call).find(imageId).orElseThrow(() -> Catalogue.noImage(imageId));
     Inventory.InstanceType type = type(parameters.get("InstanceType", "m5.large"));
     quotas.checkPlan(type);
     if (!type.architecture().equals(image.architecture())) {
@@ -264,7 +265,14 @@ public final class InstanceLaunch {
     }
     Resource instance =
         Records.create(
-            call, ResourceType.INSTANCE, id, tags.getOrDefault("Name", ""), shown, tags, token);
+            call,
+            ResourceType.INSTANCE,
+            id,
+            tags.getOrDefault("Name", ""),
+            shown,
+            tags,
+            token,
+            Map.of(PublishedImage.LEDGER_DETAIL, image.name()));
     boolean keep = parameters.flag("DisableApiTermination", false);
     return call.transaction()
         .put(
@@ -273,6 +281,9 @@ public final class InstanceLaunch {
                   hidden.put("reservation", reservation);
                   hidden.put("userData", userData);
                   hidden.put("kubernetesVersion", image.kubernetesVersion());
+                  new Amis(call)
+                      .findPublished(image)
+                      .ifPresent(one -> hidden.put(PublishedImage.CRASHES, one.crashes()));
                   hidden.put("protected", keep);
                   hidden.set("interfaces", arrayOf(interfaces.stream().map(Resource::id).toList()));
                   hidden.set("volumes", arrayOf(volumes.stream().map(Resource::id).toList()));

@@ -72,6 +72,13 @@ final class PodFactory {
     if (!ready) {
       return; // without its kubelet or its network, a pod stays Pending
     }
+    String crashing = node.at("/metadata/annotations").path(Writer.CRASHES).asText();
+    boolean crashes =
+        !crashing.isEmpty()
+            && pod.at("/spec/containers").findValuesAsText("image").contains(crashing);
+    if (crashes && status.has("containerStatuses")) {
+      return;
+    }
     if (!status.has("startTime")) {
       status.put("startTime", writer.now());
     }
@@ -84,6 +91,9 @@ final class PodFactory {
     status.put("hostIP", hostIp).put("podIP", podIp);
     status.putArray("podIPs").addObject().put("ip", podIp);
     containers(pod, status);
+    if (crashes) {
+      crash(writer, pod);
+    }
   }
 
   private static void containers(ObjectNode pod, ObjectNode status) {

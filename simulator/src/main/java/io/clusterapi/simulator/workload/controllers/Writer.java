@@ -19,6 +19,9 @@ import java.util.function.Consumer;
 
 /** How controllers and kubeadm write objects: completed as by a client, and only when changed. */
 public final class Writer {
+  /** On a Node: the container image whose Pods crash there. */
+  public static final String CRASHES = "simulator.clusterapi.io/crashes";
+
   private final ObjectStore store;
   private final Admission admission;
   private long refusals;

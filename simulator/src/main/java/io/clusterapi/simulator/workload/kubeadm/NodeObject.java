@@ -136,6 +136,9 @@ public final class NodeObject {
         .putObject("annotations")
         .put("node.alpha.kubernetes.io/ttl", "0")
         .put("volumes.kubernetes.io/controller-managed-attach-detach", "true");
+    machine
+        .findCrashingImage()
+        .ifPresent(image -> metadata.withObjectProperty("annotations").put(Writer.CRASHES, image));
     ObjectNode spec = node.putObject("spec");
     if (!argument("provider-id").isEmpty()) {
       spec.put("providerID", argument("provider-id"));
