@@ -11,6 +11,7 @@ import io.clusterapi.aws.cloud.client.AwsSettings;
 import io.clusterapi.aws.cloud.client.ProxiedHttpClient;
 import io.clusterapi.aws.cloud.eks.EksDrivers;
 import io.clusterapi.aws.cloud.eks.OwnRoleDriver;
+import io.clusterapi.aws.cloud.instance.AwsImageSource;
 import io.clusterapi.aws.planning.AwsCheck;
 import io.clusterapi.http.ServiceClient;
 import io.clusterapi.http.outbound.OutboundSettings;
@@ -110,7 +111,8 @@ public class AwsBeans {
         all,
         new AwsInheritance(calls),
         new AwsHostInventory(calls),
-        new AwsAccountProbe(calls, new SteadyClock(Clock.systemUTC())));
+        new AwsAccountProbe(calls, new SteadyClock(Clock.systemUTC())),
+        new AwsImageSource(calls));
   }
 
   @Produces

@@ -9,6 +9,7 @@ import io.clusterapi.aws.cloud.client.AwsAccountProbe;
 import io.clusterapi.aws.cloud.client.AwsCalls;
 import io.clusterapi.aws.cloud.client.AwsClients;
 import io.clusterapi.aws.cloud.client.AwsSettings;
+import io.clusterapi.aws.cloud.instance.AwsImageSource;
 import io.clusterapi.aws.planning.AwsTags;
 import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.http.outbound.HttpClients;
@@ -32,6 +33,7 @@ import io.clusterapi.provider.driver.AccountProbe;
 import io.clusterapi.provider.driver.HostInventory;
 import io.clusterapi.provider.driver.Inheritance;
 import io.clusterapi.provider.driver.PartDriver;
+import io.clusterapi.provider.image.ImageSource;
 import io.clusterapi.provider.limit.SteadyClock;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.secret.BootstrapData;
@@ -90,6 +92,10 @@ class AwsFixture implements PoolFixture {
   /** The address of all AWS services. */
   URI address(Simulator simulator) {
     return simulator.uri();
+  }
+
+  ImageSource images(Surroundings around) {
+    return new AwsImageSource(new AwsCalls(clients(around.simulator()), around.limiter()));
   }
 
   HostInventory inventory(Surroundings around) {

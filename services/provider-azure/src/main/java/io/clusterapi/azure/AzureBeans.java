@@ -13,6 +13,7 @@ import io.clusterapi.azure.cloud.ResourceLimits;
 import io.clusterapi.azure.cloud.Secrets;
 import io.clusterapi.azure.cloud.Tokens;
 import io.clusterapi.azure.cloud.aks.AksDrivers;
+import io.clusterapi.azure.cloud.image.AzureImageSource;
 import io.clusterapi.azure.planning.AzureCheck;
 import io.clusterapi.http.ServiceClient;
 import io.clusterapi.http.outbound.OutboundSettings;
@@ -77,7 +78,8 @@ public class AzureBeans {
         drivers,
         new AzureInheritance(calls),
         new AzureHostInventory(calls),
-        new AzureAccountProbe(calls));
+        new AzureAccountProbe(calls),
+        new AzureImageSource(calls));
   }
 
   @Produces

@@ -15,6 +15,7 @@ import io.clusterapi.azure.cloud.AzureSettings;
 import io.clusterapi.azure.cloud.Credentials;
 import io.clusterapi.azure.cloud.ResourceLimits;
 import io.clusterapi.azure.cloud.Tokens;
+import io.clusterapi.azure.cloud.image.AzureImageSource;
 import io.clusterapi.azure.material.SentRequests;
 import io.clusterapi.azure.planning.ArmType;
 import io.clusterapi.azure.planning.AzureCheck;
@@ -39,6 +40,7 @@ import io.clusterapi.provider.driver.AccountProbe;
 import io.clusterapi.provider.driver.HostInventory;
 import io.clusterapi.provider.driver.Inheritance;
 import io.clusterapi.provider.driver.PartDriver;
+import io.clusterapi.provider.image.ImageSource;
 import io.clusterapi.provider.limit.SteadyClock;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.secret.SecretValues;
@@ -454,5 +456,9 @@ public class AzureFixture implements PoolFixture {
   @Override
   public Planted plant(ProviderRun run) {
     return new WorkloadResources(calls(), ACCOUNT, NAME).plant();
+  }
+
+  ImageSource images() {
+    return new AzureImageSource(calls);
   }
 }

@@ -136,7 +136,8 @@ class AzureOptionalFieldsTest extends OptionalFieldsContract {
   @Override
   protected Map<String, String> attributes(PartRequest request) {
     if (request.key().equals(ScaleSet.KEY)) {
-      ScaleSet.State state = new ScaleSet.State(1, "Succeeded", "v1.35.3", List.of(), List.of());
+      ScaleSet.State state =
+          new ScaleSet.State(1, "Succeeded", "v1.35.3", List.of(), List.of(), null, null);
       return Map.of(ScaleSet.STATE, Mapper.valueToTree(state).toString(), "principal", "own");
     }
     return Map.of(

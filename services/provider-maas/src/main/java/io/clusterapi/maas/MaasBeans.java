@@ -7,6 +7,7 @@ import io.clusterapi.maas.cloud.MaasAccountProbe;
 import io.clusterapi.maas.cloud.MaasClient;
 import io.clusterapi.maas.cloud.MaasDrivers;
 import io.clusterapi.maas.cloud.MaasHostInventory;
+import io.clusterapi.maas.cloud.MaasImageSource;
 import io.clusterapi.maas.cloud.MaasInheritance;
 import io.clusterapi.maas.cloud.MaasReader;
 import io.clusterapi.maas.cloud.MaasSettings;
@@ -81,7 +82,8 @@ public class MaasBeans {
             new SteadyClock(Clock.systemUTC())),
         new MaasInheritance(client),
         new MaasHostInventory(client, MaasClusterController.ACCOUNT),
-        new MaasAccountProbe(client));
+        new MaasAccountProbe(client),
+        new MaasImageSource(client));
   }
 
   @Produces

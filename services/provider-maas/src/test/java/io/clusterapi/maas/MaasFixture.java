@@ -8,6 +8,7 @@ import io.clusterapi.maas.cloud.MaasAccountProbe;
 import io.clusterapi.maas.cloud.MaasClient;
 import io.clusterapi.maas.cloud.MaasDrivers;
 import io.clusterapi.maas.cloud.MaasHostInventory;
+import io.clusterapi.maas.cloud.MaasImageSource;
 import io.clusterapi.maas.cloud.MaasInheritance;
 import io.clusterapi.maas.cloud.MaasSettings;
 import io.clusterapi.maas.lifecycle.MaasClusterController;
@@ -26,6 +27,7 @@ import io.clusterapi.provider.driver.AccountProbe;
 import io.clusterapi.provider.driver.HostInventory;
 import io.clusterapi.provider.driver.Inheritance;
 import io.clusterapi.provider.driver.PartDriver;
+import io.clusterapi.provider.image.ImageSource;
 import io.clusterapi.provider.limit.SteadyClock;
 import io.clusterapi.provider.service.ProviderService;
 import io.clusterapi.simulator.cloud.LedgerEntry;
@@ -320,5 +322,9 @@ final class MaasFixture implements ProviderFixture {
   @Override
   public void close() {
     vertx.close().toCompletionStage().toCompletableFuture().join();
+  }
+
+  ImageSource images() {
+    return new MaasImageSource(client);
   }
 }

@@ -21,6 +21,7 @@ import io.clusterapi.vsphere.cloud.client.Credentials;
 import io.clusterapi.vsphere.cloud.client.VSphereAccountProbe;
 import io.clusterapi.vsphere.cloud.client.VSphereCalls;
 import io.clusterapi.vsphere.cloud.client.VSphereSettings;
+import io.clusterapi.vsphere.cloud.inventory.VSphereImageSource;
 import io.clusterapi.vsphere.planning.VSphereCheck;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
@@ -101,7 +102,8 @@ public class VSphereBeans {
         VSphereDrivers.all(calls, bootstrap, Clock.systemUTC(), new SteadyClock(Clock.systemUTC())),
         new VSphereInheritance(calls),
         new VSphereHostInventory(calls, Clock.systemUTC()),
-        new VSphereAccountProbe(calls));
+        new VSphereAccountProbe(calls),
+        new VSphereImageSource(calls, new SteadyClock(Clock.systemUTC())));
   }
 
   @Produces

@@ -24,6 +24,7 @@ import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.HostInventory;
 import io.clusterapi.provider.driver.Inheritance;
 import io.clusterapi.provider.driver.PartDriver;
+import io.clusterapi.provider.image.ImageSource;
 import io.clusterapi.provider.limit.SteadyClock;
 import io.clusterapi.provider.secret.SecretValues;
 import io.clusterapi.provider.service.ProviderService;
@@ -37,6 +38,7 @@ import io.clusterapi.vsphere.cloud.VSphereInheritance;
 import io.clusterapi.vsphere.cloud.client.Credentials;
 import io.clusterapi.vsphere.cloud.client.VSphereAccountProbe;
 import io.clusterapi.vsphere.cloud.client.VSphereCalls;
+import io.clusterapi.vsphere.cloud.inventory.VSphereImageSource;
 import io.clusterapi.vsphere.planning.MachineParts;
 import io.clusterapi.vsphere.planning.PartKinds;
 import io.clusterapi.vsphere.planning.VCenterAccount;
@@ -45,6 +47,7 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
 import java.net.URI;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -381,5 +384,9 @@ class VSphereFixture implements ProviderFixture {
     logout();
     scheduler.shutdownNow();
     vertx.close().toCompletionStage().toCompletableFuture().join();
+  }
+
+  ImageSource images() {
+    return new VSphereImageSource(calls, Clock.systemUTC());
   }
 }

@@ -16,6 +16,9 @@ import io.clusterapi.model.Groups;
 import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.planning.Note;
 import io.clusterapi.provider.boot.BootWatch;
+import io.clusterapi.provider.image.ImageChoice;
+import io.clusterapi.provider.image.ImageQuery;
+import io.clusterapi.provider.image.ImageUse;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.DesiredParts;
 import io.clusterapi.provider.part.PartGraph;
@@ -58,9 +61,11 @@ public abstract class InfraMachineController<
   private final Index<M, String> hosts;
 
   private final Index<M, String> byProviderId;
+  private final MachineImages<M, C> images;
 
   protected InfraMachineController(MachineCloning<M, T> cloning) {
     this.cloning = cloning;
+    this.images = new MachineImages<>(this, cloning.machineType());
     this.byProviderId = Index.of(cloning.machineType(), InfraContract::providerId);
     this.hosts =
         Index.ofMany(
@@ -70,6 +75,10 @@ public abstract class InfraMachineController<
 
   final MachineCloning<M, T> cloning() {
     return cloning;
+  }
+
+  final MachineImages<M, C> images() {
+    return images;
   }
 
   final List<M> findByProviderId(String providerId, ClusterSnapshot snapshot) {
@@ -166,6 +175,21 @@ public abstract class InfraMachineController<
     return Optional.empty();
   }
 
+  /** Asks for the images that the machine may boot; empty if the provider cannot list them. */
+  protected Optional<ImageQuery> imageQuery(M object, HostContext<C> context, Account account) {
+    return Optional.empty();
+  }
+
+  /** The part that boots the image. A provider with an {@link #imageQuery} has one. */
+  protected Optional<PartState> instance(Parts parts) {
+    return Optional.empty();
+  }
+
+  /** The stored object that {@link #infrastructure} stands for. */
+  protected HasMetadata asStored(C cluster, ClusterSnapshot snapshot) {
+    return cluster;
+  }
+
   protected abstract void report(
       M object, HostContext<C> context, PartPlan plan, ClusterSnapshot snapshot);
 
@@ -181,9 +205,18 @@ public abstract class InfraMachineController<
    * @param clusterParts its parts
    * @param request the host that the Machine requests
    * @param clusterName name of the Cluster
+   * @param image what the Cluster's pin demands
    */
   public record HostContext<C>(
-      C cluster, Parts clusterParts, HostRequest request, String clusterName) {}
+      C cluster, Parts clusterParts, HostRequest request, String clusterName, ImageChoice image) {
+    public HostContext(C cluster, Parts clusterParts, HostRequest request, String clusterName) {
+      this(cluster, clusterParts, request, clusterName, ImageChoice.FREE);
+    }
+
+    HostContext<C> with(ImageChoice choice) {
+      return new HostContext<>(cluster, clusterParts, request, clusterName, choice);
+    }
+  }
 
   @Override
   public final Class<M> type() {
@@ -305,7 +338,13 @@ public abstract class InfraMachineController<
       plan.because(
           Note.of(LifecycleReason.FinalizerAdded, "The provider now manages its cloud resources"));
     }
-    HostContext<C> context = context(cluster, request, snapshot);
+    HostContext<C> unpinned = context(cluster, request, snapshot);
+    Optional<ImageUse> image = images.find(object, unpinned, remembered, snapshot);
+    HostContext<C> context = image.map(ImageUse::choose).map(unpinned::with).orElse(unpinned);
+    if (context.image().waits() && !images.isBegun(remembered)) {
+      reportWaiting(object, ImageChoice.WAITING, context.image().obstacle(), snapshot);
+      return plan.effect(images.follow(object, image.orElseThrow(), remembered)).build();
+    }
     if (!claim(object, context, remembered, snapshot, plan)) {
       return plan.build();
     }
@@ -316,9 +355,14 @@ public abstract class InfraMachineController<
             .orElse(BootWatch.Plan.NOTHING);
     boot.wakeAt().ifPresent(plan::wakeAt);
     DesiredParts desired = desired(remembered.asMarked(object), context, graph.parts(), snapshot);
+    if (context.image().id() != null && !images.isCreated(graph.parts())) {
+      // The pin may have moved since the image was looked up.
+      graph.takeCorrection(desired);
+    }
     PartPlan parts = graph.plan(boot.reading().map(desired::with).orElse(desired));
     plan.effect(new Effect.Remember(object, parts.parts())).effects(parts.effects());
     parts.wakeAt().ifPresent(plan::wakeAt);
+    image.ifPresent(use -> plan.effect(images.follow(object, use, parts.parts())));
     boolean before = InfraContract.isMachineProvisioned(object);
     report(object, context, parts, snapshot);
     InfraContract.reportStall(object, parts, snapshot.now());
@@ -433,7 +477,9 @@ public abstract class InfraMachineController<
 
   @Override
   public Object partRead(Object other) {
-    return ClusterEssentials.of(other);
+    return other instanceof ClusterDesired cluster
+        ? List.of(ClusterEssentials.of(cluster), MachineImages.pinOf(cluster))
+        : ClusterEssentials.of(other);
   }
 
   /** The keys of the hosts that a change concerns; empty if it concerns all. */

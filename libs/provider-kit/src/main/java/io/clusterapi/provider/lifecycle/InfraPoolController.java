@@ -17,11 +17,15 @@ import io.clusterapi.loop.plan.PlanningScope;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.check.Diagnosis;
+import io.clusterapi.model.rollout.BootedImage;
 import io.clusterapi.model.rollout.PoolSettings;
 import io.clusterapi.model.rollout.PoolTerms;
 import io.clusterapi.model.rollout.ReplacingFields;
 import io.clusterapi.model.usage.UsageMarks;
 import io.clusterapi.planning.Note;
+import io.clusterapi.provider.image.ImageChoice;
+import io.clusterapi.provider.image.ImageQuery;
+import io.clusterapi.provider.image.PoolImages;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.DesiredParts;
 import io.clusterapi.provider.part.PartGraph;
@@ -57,9 +61,23 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
    * @param clusterParts its parts
    * @param request the instances that the MachinePool requests; it has a launch, unless the pool
    *     {@link #mayComeWithCluster}
+   * @param image what the Cluster's pin demands. It must make no instance outdated.
    */
   public record PoolContext<C>(
-      C cluster, Parts clusterParts, PoolInstancesDesired request, ClusterSnapshot snapshot) {
+      C cluster,
+      Parts clusterParts,
+      PoolInstancesDesired request,
+      ClusterSnapshot snapshot,
+      ImageChoice image) {
+    public PoolContext(
+        C cluster, Parts clusterParts, PoolInstancesDesired request, ClusterSnapshot snapshot) {
+      this(cluster, clusterParts, request, snapshot, ImageChoice.FREE);
+    }
+
+    PoolContext<C> with(ImageChoice choice) {
+      return new PoolContext<>(cluster, clusterParts, request, snapshot, choice);
+    }
+
     public String clusterName() {
       return snapshot.cluster();
     }
@@ -186,6 +204,15 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
     return parts;
   }
 
+  /** Asks for the images that the pool may boot; empty if the provider cannot list them. */
+  protected Optional<ImageQuery> imageQuery(P object, PoolContext<C> context, Account account) {
+    return Optional.empty();
+  }
+
+  protected PoolImages images(Parts parts) {
+    return PoolImages.UNKNOWN;
+  }
+
   /** Writes the known state into the object. */
   protected abstract void report(P object, Parts parts, Optional<Obstacle> obstacle, Instant now);
 
@@ -298,9 +325,13 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
     }
     PartGraph graph = graph(scope, cluster.get());
     P marked = scope.memory().asMarked(permitted(scope));
+    PoolContext<C> pinned =
+        findImage(scope).map(found -> context.with(found.use().choose())).orElse(context);
     PartPlan plan =
-        graph.plan(FailedCreation.desired(object, graph, parts -> desired(marked, context, parts)));
+        graph.plan(FailedCreation.desired(object, graph, parts -> desired(marked, pinned, parts)));
     carryOut(plan, scope);
+    Optional<PoolImageUse> image = findImage(scope);
+    image.ifPresent(found -> scope.effect(found.follow(object)));
     return plan.problems().stream()
         .findFirst()
         .map(
@@ -315,6 +346,7 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
                     .map(
                         found ->
                             new Obstacle("ScalingFailed", found.message(), true, found.field())))
+        .or(() -> image.flatMap(PoolImageUse::findObstacle))
         .or(() -> findWait(marked, context, plan.parts()))
         .or(
             () ->
@@ -396,6 +428,9 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
         .ifPresent(request -> report.annotate(PoolSettings.ANNOTATION, settings(scope, request)));
     terms(object, scope.memory(), scope.snapshot())
         .ifPresent(terms -> report.annotate(PoolTerms.ANNOTATION, terms));
+    findImage(scope)
+        .flatMap(PoolImageUse::findFollowed)
+        .ifPresent(pin -> report.annotate(BootedImage.POOL_ANNOTATION, pin));
     Limits limits =
         limits(
             object,
@@ -409,12 +444,15 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
     scope.effect(report.publish(group, limits, obstacle));
   }
 
+  private Optional<PoolImageUse> findImage(PlanningScope<P, Parts> scope) {
+    return PoolImageUse.find(this, scope.object(), scope.memory(), scope.snapshot());
+  }
+
   private P permitted(PlanningScope<P, Parts> scope) {
     return HeldSettings.apply(scope.object(), type(), scope.memory());
   }
 
-  private PoolContext<C> context(
-      C cluster, PoolInstancesDesired request, ClusterSnapshot snapshot) {
+  final PoolContext<C> context(C cluster, PoolInstancesDesired request, ClusterSnapshot snapshot) {
     return new PoolContext<>(
         cluster, snapshot.memory(cluster, Parts.class).orElse(Parts.NONE), request, snapshot);
   }
@@ -425,6 +463,7 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
     boolean atRest =
         launch != null
             && !awaitsData(request, scope.snapshot())
+            && findImage(scope).filter(image -> image.use().choose().waits()).isEmpty()
             && parts.parts().values().stream()
                 .allMatch(
                     part ->
@@ -449,8 +488,7 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
                     .isPresent()));
   }
 
-  private static Optional<PoolInstancesDesired> request(
-      HasMetadata object, ClusterSnapshot snapshot) {
+  static Optional<PoolInstancesDesired> request(HasMetadata object, ClusterSnapshot snapshot) {
     return Marks.owner(object, OWNER)
         .flatMap(owner -> snapshot.view(PoolInstancesDesired.class, OWNER, owner.getName()))
         .filter(

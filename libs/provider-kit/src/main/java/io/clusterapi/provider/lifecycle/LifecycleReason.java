@@ -7,6 +7,7 @@ public enum LifecycleReason implements Reason {
   AdoptedByCluster,
   AdoptedByPool,
   PoolDeleted,
+  ImagesListed,
   InstancesListed,
   TemplateOwned,
   FinalizerAdded,

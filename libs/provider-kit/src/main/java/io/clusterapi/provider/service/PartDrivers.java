@@ -7,6 +7,7 @@ import io.clusterapi.provider.driver.AccountVerifier;
 import io.clusterapi.provider.driver.HostInventory;
 import io.clusterapi.provider.driver.Inheritance;
 import io.clusterapi.provider.driver.PartDriver;
+import io.clusterapi.provider.image.ImageSource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 
@@ -18,7 +19,17 @@ public record PartDrivers(
     List<PartDriver> all,
     Inheritance inheritance,
     HostInventory hostInventory,
-    AccountProbe accounts) {
+    AccountProbe accounts,
+    ImageSource images) {
+  /** Of a provider that lists no images. */
+  public PartDrivers(
+      List<PartDriver> all,
+      Inheritance inheritance,
+      HostInventory hostInventory,
+      AccountProbe accounts) {
+    this(all, inheritance, hostInventory, accounts, ImageSource.NONE);
+  }
+
   /** Of a provider that takes nothing over from upstream. */
   public PartDrivers(List<PartDriver> all, HostInventory hostInventory, AccountProbe accounts) {
     this(all, Inheritance.NONE, hostInventory, accounts);

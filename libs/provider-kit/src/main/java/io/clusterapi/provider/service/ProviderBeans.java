@@ -12,6 +12,7 @@ import io.clusterapi.loop.runtime.Observations;
 import io.clusterapi.loop.runtime.snapshot.StoredSnapshots;
 import io.clusterapi.provider.driver.AccountGuard;
 import io.clusterapi.provider.driver.PartOperations;
+import io.clusterapi.provider.image.ImageCatalog;
 import io.clusterapi.provider.limit.RateLimiter;
 import io.clusterapi.provider.limit.SteadyClock;
 import io.clusterapi.provider.observation.ObservationSchedule;
@@ -116,6 +117,23 @@ public class ProviderBeans {
             .reportingTo((cluster, call) -> failedCalls.record(cluster, call, false));
     changes.listen(source -> observer.observeNow(credentials.affectedBy(source)));
     return observer;
+  }
+
+  @Produces
+  @Singleton
+  ImageCatalog images(
+      PartDrivers drivers,
+      Observations observations,
+      KeptCredentials credentials,
+      CredentialChanges changes) {
+    ImageCatalog catalog =
+        new ImageCatalog(
+            drivers.images(),
+            observations::deliver,
+            scheduler(),
+            new SteadyClock(Clock.systemUTC()));
+    changes.listen(source -> catalog.readNow(credentials.affectedBy(source)));
+    return catalog;
   }
 
   private static ScheduledExecutorService scheduler() {

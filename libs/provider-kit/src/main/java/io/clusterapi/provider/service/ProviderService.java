@@ -16,6 +16,7 @@ import io.clusterapi.model.Kinds;
 import io.clusterapi.provider.lifecycle.Adoption;
 import io.clusterapi.provider.lifecycle.DeclaredCapacityController;
 import io.clusterapi.provider.lifecycle.DeprovisionMachineHandler;
+import io.clusterapi.provider.lifecycle.ImageReporter;
 import io.clusterapi.provider.lifecycle.InfraClusterController;
 import io.clusterapi.provider.lifecycle.InfraMachineController;
 import io.clusterapi.provider.lifecycle.InfraPoolController;
@@ -142,6 +143,7 @@ public abstract class ProviderService<
         new Adoption<>(
             clusterController().type(), cloning().templateType(), cloning().machineType()));
     poolControllers().forEach(pools -> all.add(new PoolAdoption<>(pools.type())));
+    all.add(new ImageReporter<>(machineController(), poolControllers()));
     all.add(new HoldPlanner(owner()));
     return List.copyOf(all);
   }

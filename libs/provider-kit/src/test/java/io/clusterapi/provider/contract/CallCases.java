@@ -59,6 +59,7 @@ final class CallCases {
         .watchRequests(run.machineObject("w-0").getMetadata().getUid())
         .values()
         .stream()
+        .filter(PartWatchRequest.class::isInstance)
         .map(PartWatchRequest.class::cast)
         .filter(watch -> watch.key().equals(run.fixture().hostPart()))
         .findFirst()

@@ -40,6 +40,7 @@ record PlannedState(Map<String, Part> parts, Set<String> reports) {
     }
     snapshot.watchers().stream()
         .flatMap(uid -> snapshot.watchRequests(uid).values().stream())
+        .filter(PartWatchRequest.class::isInstance)
         .forEach(request -> reports.add(((PartWatchRequest) request).account().toString()));
     Topics.recordClasses()
         .flatMap(record -> snapshot.views(record).stream())

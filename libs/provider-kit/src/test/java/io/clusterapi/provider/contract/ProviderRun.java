@@ -475,6 +475,7 @@ public final class ProviderRun {
   public void deleteBehindItsBack(HasMetadata owner, PartState part) {
     PartWatchRequest watchRequest =
         snapshot.watchRequests(owner.getMetadata().getUid()).values().stream()
+            .filter(PartWatchRequest.class::isInstance)
             .map(PartWatchRequest.class::cast)
             .filter(candidate -> candidate.key().equals(part.key()))
             .findFirst()

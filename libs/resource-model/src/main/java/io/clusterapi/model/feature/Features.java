@@ -37,6 +37,9 @@ public record Features(List<Feature> all) {
   public static final Feature PROGRESS =
       Feature.metadata(4, "a Cluster's milestones, and the conditions Reconciling and Stalled");
 
+  /** Release 0.7 would leave them as they are, and tools would trust them. */
+  public static final Feature IMAGE_REPORTS = Feature.metadata(5, "the providers' image reports");
+
   /** Release 0.4 runs an order that is held. */
   public static final Feature HELD_ORDERS = Feature.metadata(3, "the hold on imported orders");
 
@@ -73,6 +76,7 @@ public record Features(List<Feature> all) {
           HELD_CREDENTIALS,
           HELD_ORDERS,
           PROGRESS,
+          IMAGE_REPORTS,
           Feature.field(3, "CredentialRotation", "spec.clusterUID"),
           CHANGE_CAUSES,
           Feature.values(3, "DeletionRequest", "spec.gracePeriod", DAYS),

@@ -2,50 +2,50 @@ package io.clusterapi.model.rollout;
 
 import io.clusterapi.model.Groups;
 import java.time.Instant;
-import java.util.List;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The image that an instance booted. An instance whose image is unknown has no such record.
+ * The image that an instance booted. It is recorded because a deleted image has no name any more.
  *
  * @param lookup the key of a lookup in the cluster's {@link ImageReport}
  * @param name as in that report
  */
 public record BootedImage(String lookup, String name) {
-  /** On an infrastructure machine. It is written once. */
-  public static final String ANNOTATION = Groups.OPERATIONS + "/booted-image";
+  /** On an infrastructure machine or pool: {@link All} the known images of its instances. */
+  public static final String ANNOTATION = Groups.OPERATIONS + "/booted-images";
 
   /** The annotation of {@code PoolInstancesObserved} that holds a {@link Pool}. */
-  public static final String POOL_ANNOTATION = Groups.OPERATIONS + "/booted-images";
+  public static final String POOL_ANNOTATION = Groups.OPERATIONS + "/followed-pin";
 
   /**
-   * The images of a pool's instances.
-   *
-   * @param pin the {@link ImagePin#since} of the pin that new instances follow; null for none
+   * @param images by their IDs in the cloud
    */
-  public record Pool(List<Instances> images, Instant pin) {
-    public Pool {
-      images = images == null ? List.of() : List.copyOf(images);
-    }
-
-    public static Optional<Pool> of(Map<String, String> annotations) {
-      return RolloutAnnotations.read(annotations, POOL_ANNOTATION, Pool.class);
-    }
-
-    public Map<String, BootedImage> byProviderId() {
-      Map<String, BootedImage> all = new TreeMap<>();
-      images.forEach(group -> group.providerIds.forEach(id -> all.put(id, group.image)));
-      return all;
+  public record All(Map<String, BootedImage> images) {
+    public All {
+      Map<String, BootedImage> valid = new TreeMap<>(images == null ? Map.of() : images);
+      valid.values().removeIf(image -> image == null || image.lookup == null || image.name == null);
+      images = Collections.unmodifiableMap(valid);
     }
   }
 
-  /** The instances of a pool that booted one image. */
-  public record Instances(BootedImage image, List<String> providerIds) {}
+  /**
+   * What the new instances of a pinned pool boot.
+   *
+   * @param pin the {@link ImagePin#since} of the pin that they follow; the epoch while they do not
+   *     follow the pin that the provider knows
+   */
+  public record Pool(Instant pin) {
+    public static Optional<Pool> of(Map<String, String> annotations) {
+      return RolloutAnnotations.read(annotations, POOL_ANNOTATION, Pool.class);
+    }
+  }
 
-  public static Optional<BootedImage> of(Map<String, String> annotations) {
-    return RolloutAnnotations.read(annotations, ANNOTATION, BootedImage.class)
-        .filter(image -> image.lookup != null && image.name != null);
+  public static Map<String, BootedImage> byId(Map<String, String> annotations) {
+    return RolloutAnnotations.read(annotations, ANNOTATION, All.class)
+        .map(All::images)
+        .orElse(Map.of());
   }
 }

@@ -66,11 +66,6 @@ public record ImagePin(
     return ended ? this : new ImagePin(after(now), Map.of(), true);
   }
 
-  /** Whether the pin names another image for the lookup from which this one came. */
-  public boolean outdates(BootedImage booted) {
-    return !images.getOrDefault(booted.lookup(), booted.name()).equals(booted.name());
-  }
-
   private Instant after(Instant now) {
     Instant second = now.truncatedTo(ChronoUnit.SECONDS);
     return second.isAfter(since) ? second : since.plusSeconds(1);

@@ -18,7 +18,7 @@ public record ImageReport(List<Lookup> lookups) {
   public static final String ANNOTATION = Groups.OPERATIONS + "/images";
 
   /** How many of the newest images a lookup lists. */
-  public static final int NEWEST = 5;
+  public static final int NEWEST = 10;
 
   public ImageReport {
     lookups = lookups == null ? List.of() : List.copyOf(lookups);

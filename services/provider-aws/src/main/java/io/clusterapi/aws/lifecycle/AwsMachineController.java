@@ -14,6 +14,7 @@ import io.clusterapi.model.infrastructure.aws.AWSMachine;
 import io.clusterapi.model.infrastructure.aws.AWSMachineStatus;
 import io.clusterapi.model.infrastructure.aws.AWSMachineTemplate;
 import io.clusterapi.provider.boot.BootWatch;
+import io.clusterapi.provider.image.ImageQuery;
 import io.clusterapi.provider.lifecycle.HostPlacement;
 import io.clusterapi.provider.lifecycle.HostRequest;
 import io.clusterapi.provider.lifecycle.InfraClusterController.Refusal;
@@ -28,6 +29,7 @@ import io.clusterapi.provider.part.PartPhase;
 import io.clusterapi.provider.part.PartPlan;
 import io.clusterapi.provider.part.PartState;
 import io.clusterapi.provider.part.Parts;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -102,6 +104,24 @@ public final class AwsMachineController
   @Override
   protected DesiredParts desired(AWSMachine object, HostContext<AWSCluster> context, Parts parts) {
     return new MachineParts(object, context, parts).desired();
+  }
+
+  @Override
+  protected Optional<ImageQuery> imageQuery(
+      AWSMachine object, HostContext<AWSCluster> context, Account account) {
+    return new MachineParts(object, context, Parts.NONE).imageQuery(account);
+  }
+
+  @Override
+  protected Optional<PartState> instance(Parts parts) {
+    return parts.part(PartKinds.KEY_INSTANCE);
+  }
+
+  @Override
+  protected HasMetadata asStored(AWSCluster cluster, ClusterSnapshot snapshot) {
+    return cluster instanceof EksNetwork
+        ? AwsClusters.findControlPlane(snapshot).orElseThrow()
+        : cluster;
   }
 
   @Override

@@ -16,6 +16,8 @@ import io.clusterapi.model.infrastructure.aws.AWSMachinePoolStatus;
 import io.clusterapi.model.infrastructure.aws.AWSManagedControlPlane;
 import io.clusterapi.model.infrastructure.aws.NodeadmConfig;
 import io.clusterapi.model.manifest.Limits;
+import io.clusterapi.provider.image.ImageQuery;
+import io.clusterapi.provider.image.PoolImages;
 import io.clusterapi.provider.lifecycle.InfraClusterController;
 import io.clusterapi.provider.lifecycle.InfraPoolController;
 import io.clusterapi.provider.lifecycle.Marks;
@@ -100,6 +102,17 @@ public final class AwsPoolController extends InfraPoolController<AWSMachinePool,
     return new PoolParts(pool, context)
         .obstacle()
         .or(() -> state(parts).map(PoolParams.GroupState::problem).map(Diagnosis::of));
+  }
+
+  @Override
+  protected Optional<ImageQuery> imageQuery(
+      AWSMachinePool pool, PoolContext<AWSCluster> context, Account account) {
+    return new PoolParts(pool, context).imageQuery(account);
+  }
+
+  @Override
+  protected PoolImages images(Parts parts) {
+    return PoolParts.images(parts, state(parts).map(PoolParams.GroupState::members));
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.clusterapi.aws.planning.NodeGroupParams;
 import io.clusterapi.aws.planning.NodeGroupParts;
 import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.aws.planning.PoolParams;
+import io.clusterapi.aws.planning.PoolParts;
 import io.clusterapi.events.PoolInstance;
 import io.clusterapi.events.PoolInstancesDesired;
 import io.clusterapi.events.PoolLaunch;
@@ -20,6 +21,8 @@ import io.clusterapi.model.infrastructure.aws.AWSManagedMachinePoolStatus;
 import io.clusterapi.model.infrastructure.aws.EksVersion;
 import io.clusterapi.model.infrastructure.aws.NodeadmConfig;
 import io.clusterapi.model.manifest.Limits;
+import io.clusterapi.provider.image.ImageQuery;
+import io.clusterapi.provider.image.PoolImages;
 import io.clusterapi.provider.lifecycle.InfraClusterController;
 import io.clusterapi.provider.lifecycle.InfraPoolController;
 import io.clusterapi.provider.lifecycle.Marks;
@@ -120,6 +123,22 @@ public final class NodeGroupController
       AWSManagedMachinePool pool, PoolContext<AWSCluster> context, Parts parts) {
     return context.cluster() instanceof EksNetwork
         && new NodeGroupParts(pool, context).holdsRelease(parts);
+  }
+
+  @Override
+  protected Optional<ImageQuery> imageQuery(
+      AWSManagedMachinePool pool, PoolContext<AWSCluster> context, Account account) {
+    return context.cluster() instanceof EksNetwork
+        ? new NodeGroupParts(pool, context).imageQuery(account)
+        : Optional.empty();
+  }
+
+  @Override
+  protected PoolImages images(Parts parts) {
+    return PoolParts.images(
+        parts,
+        state(parts)
+            .map(state -> state.nodes().stream().map(NodeGroupParams.Node::member).toList()));
   }
 
   @Override

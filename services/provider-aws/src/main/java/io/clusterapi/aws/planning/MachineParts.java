@@ -13,9 +13,12 @@ import io.clusterapi.model.infrastructure.aws.AWSMachineSpec;
 import io.clusterapi.model.infrastructure.aws.AWSResourceReference;
 import io.clusterapi.model.infrastructure.aws.InstanceMetadataOptions;
 import io.clusterapi.model.infrastructure.aws.Volume;
+import io.clusterapi.provider.image.ImageChoice;
+import io.clusterapi.provider.image.ImageQuery;
 import io.clusterapi.provider.lifecycle.HostRequest;
 import io.clusterapi.provider.lifecycle.InfraContract;
 import io.clusterapi.provider.lifecycle.InfraMachineController.HostContext;
+import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.DesiredParts;
 import io.clusterapi.provider.part.PartPhase;
 import io.clusterapi.provider.part.PartSpec;
@@ -40,6 +43,7 @@ public final class MachineParts {
   private final String clusterName;
   private final Parts known;
   private final AwsTags tags;
+  private final ImageChoice pin;
 
   public MachineParts(AWSMachine machine, HostContext<AWSCluster> context, Parts known) {
     this.machine = machine;
@@ -49,6 +53,7 @@ public final class MachineParts {
     this.request = context.request();
     this.clusterName = context.clusterName();
     this.known = known;
+    this.pin = context.image();
     Map<String, String> additional = new TreeMap<>();
     if (cluster.getSpec().additionalTags != null) {
       additional.putAll(cluster.getSpec().additionalTags);
@@ -65,7 +70,7 @@ public final class MachineParts {
     boolean made = instance.map(part -> part.id() != null).orElse(false);
     PartSpec wanted = instance();
     boolean failed = instance.map(part -> failed(part, wanted)).orElse(false);
-    if (!made) {
+    if (!made && (!pin.waits() || known.id(KEY_IMAGE).isPresent())) {
       specs.add(image());
     }
     // The secrets contain the cluster's keys, so they are deleted once the node has joined or never
@@ -132,19 +137,28 @@ public final class MachineParts {
             && Boolean.TRUE.equals(spec.cloudInit.insecureSkipSecretsManager));
   }
 
+  /** While the pin names no image, a creation that has begun keeps the one that it has. */
   private PartSpec image() {
-    return PartSpec.of(
-            KEY_IMAGE,
-            PartKinds.IMAGE,
-            lookUp(
-                spec.ami,
-                spec.imageLookupOrg,
-                spec.imageLookupFormat,
-                spec.imageLookupBaseOS,
-                spec.instanceType,
-                request.version(),
-                cluster))
-        .lookedUp();
+    Params.Image image =
+        (pin.waits() ? known.id(KEY_IMAGE) : pin.findId())
+            .map(Params.Image::named)
+            .orElseGet(this::declaredImage);
+    return PartSpec.of(KEY_IMAGE, PartKinds.IMAGE, image).lookedUp();
+  }
+
+  public Optional<ImageQuery> imageQuery(Account account) {
+    return declaredImage().toQuery(account);
+  }
+
+  private Params.Image declaredImage() {
+    return lookUp(
+        spec.ami,
+        spec.imageLookupOrg,
+        spec.imageLookupFormat,
+        spec.imageLookupBaseOS,
+        spec.instanceType,
+        request.version(),
+        cluster);
   }
 
   /**

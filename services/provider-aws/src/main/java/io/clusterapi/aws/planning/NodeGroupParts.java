@@ -10,7 +10,9 @@ import io.clusterapi.model.infrastructure.aws.AWSMachineSpec;
 import io.clusterapi.model.infrastructure.aws.AWSManagedMachinePool;
 import io.clusterapi.model.infrastructure.aws.AWSManagedMachinePoolSpec;
 import io.clusterapi.model.infrastructure.aws.EksVersion;
+import io.clusterapi.provider.image.ImageQuery;
 import io.clusterapi.provider.lifecycle.InfraPoolController.PoolContext;
+import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.DesiredParts;
 import io.clusterapi.provider.part.PartSpec;
 import io.clusterapi.provider.part.Parts;
@@ -178,6 +180,11 @@ public final class NodeGroupParts {
 
   private boolean hasSubnets() {
     return spec.subnetIDs != null && !spec.subnetIDs.isEmpty();
+  }
+
+  /** Empty if EKS chooses the image. */
+  public Optional<ImageQuery> imageQuery(Account account) {
+    return hasOwnImage() ? common.imageQuery(account) : Optional.empty();
   }
 
   private boolean hasOwnImage() {

@@ -1,8 +1,11 @@
 package io.clusterapi.aws.planning;
 
 import io.clusterapi.model.infrastructure.aws.AWSMachineSpec;
+import io.clusterapi.provider.image.ImageQuery;
+import io.clusterapi.provider.part.Account;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Parameters of each kind of part. The order of the components is the order of the stored JSON. */
 public final class Params {
@@ -186,6 +189,31 @@ public final class Params {
     public Image(
         String id, String owner, String nameFormat, String baseOs, String version, String type) {
       this(id, owner, nameFormat, baseOs, version, type, null);
+    }
+
+    static Image named(String id) {
+      return new Image(id, "", "", "", "", "");
+    }
+
+    /** Empty for a search without a Kubernetes version, which the image's driver rejects. */
+    Optional<ImageQuery> toQuery(Account account) {
+      if (id != null && !id.isEmpty()) {
+        return Optional.of(ImageQuery.of(account, false, id, named(id)));
+      }
+      String label =
+          eksFamily == null
+              ? "%s of owner %s".formatted(namePattern(version), owner)
+              : "%s of EKS %s".formatted(eksFamily, version);
+      return Optional.of(ImageQuery.of(account, true, label, this))
+          .filter(any -> !version.isEmpty());
+    }
+
+    /** The pattern of the names of the images for a Kubernetes version. */
+    public String namePattern(String kubernetes) {
+      return nameFormat
+          .replaceAll("\\{\\{-? *(\\.\\w+) *-?}}", "{{$1}}")
+          .replace("{{.BaseOS}}", baseOs)
+          .replace("{{.K8sVersion}}", kubernetes);
     }
   }
 

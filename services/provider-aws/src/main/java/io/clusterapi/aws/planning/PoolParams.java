@@ -125,6 +125,7 @@ public final class PoolParams {
    * @param terminating whether the group is ending it
    * @param addresses by type of address
    * @param ipv6 its IPv6 address; null for none
+   * @param image the ID of its AMI; null in what release 0.7 has stored
    */
   public record Member(
       String id,
@@ -134,7 +135,8 @@ public final class PoolParams {
       String revision,
       String version,
       Map<String, String> addresses,
-      String ipv6) {}
+      String ipv6,
+      String image) {}
 
   /** Reads stored parameters or an attribute; empty if the text is empty. */
   public static <T> Optional<T> read(String json, Class<T> type) {

@@ -10,7 +10,11 @@ import io.clusterapi.model.infrastructure.aws.AWSMachinePool;
 import io.clusterapi.model.infrastructure.aws.AWSMachinePoolSpec;
 import io.clusterapi.model.infrastructure.aws.AWSResourceReference;
 import io.clusterapi.planning.ChildNames;
+import io.clusterapi.provider.image.ImageChoice;
+import io.clusterapi.provider.image.ImageQuery;
+import io.clusterapi.provider.image.PoolImages;
 import io.clusterapi.provider.lifecycle.InfraPoolController;
+import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.DesiredParts;
 import io.clusterapi.provider.part.PartSpec;
 import io.clusterapi.provider.part.PartState;
@@ -18,9 +22,12 @@ import io.clusterapi.provider.part.Parts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The parts of one pool: image, subnet search, Ignition config, launch template and group. */
@@ -35,6 +42,7 @@ public final class PoolParts {
   private final PoolInstancesDesired request;
   private final AwsTags tags;
   private final PoolIgnition ignition;
+  private final ImageChoice pin;
 
   /**
    * Of the group and the launch template. Pools of one name in two namespaces may share an account.
@@ -47,6 +55,7 @@ public final class PoolParts {
     this.network = context.cluster();
     this.clusterParts = context.clusterParts();
     this.request = context.request();
+    this.pin = context.image();
     String uid = pool.getMetadata().getUid();
     this.name = ChildNames.child(pool.getMetadata().getName(), 10, uid, "");
     Map<String, String> additional =
@@ -58,8 +67,8 @@ public final class PoolParts {
 
   /** While the config cannot be stored, the launch template stays as it is and the group scales. */
   public DesiredParts desired(Parts known) {
-    PartSpec image = image();
-    List<PartSpec> parts = new ArrayList<>(List.of(image));
+    Optional<PartSpec> chosen = chooseImage(known);
+    List<PartSpec> parts = new ArrayList<>(chosen.stream().toList());
     subnetSearch().ifPresent(parts::add);
     // Only a new group waits for the search. An existing group keeps its subnets, and scales.
     boolean exists = known.part(PartKinds.KEY_SCALING_GROUP).filter(PartState::exists).isPresent();
@@ -71,9 +80,10 @@ public final class PoolParts {
                     .map(PartSpec::key)
                     .toArray(String[]::new))
             .watched());
-    if (ignition.obstacle().isPresent()) {
+    if (ignition.obstacle().isPresent() || chosen.isEmpty()) {
       return DesiredParts.soFar(parts);
     }
+    PartSpec image = chosen.get();
     Optional<PartSpec> object = ignition.object(known);
     object.ifPresent(parts::add);
     PoolParams.LaunchTemplate wanted =
@@ -138,18 +148,69 @@ public final class PoolParts {
    * The image is looked up once for each declaration, so a newly published image replaces nothing.
    */
   private PartSpec image() {
-    AWSMachinePoolSpec.LaunchTemplate declared = spec.awsLaunchTemplate;
-    Params.Image image =
-        MachineParts.lookUp(
-            declared.ami,
-            declared.imageLookupOrg,
-            declared.imageLookupFormat,
-            declared.imageLookupBaseOS,
-            declared.instanceType,
-            request.getLaunch().getVersion(),
-            network);
+    Params.Image image = declaredImage();
     return PartSpec.of(PartKinds.KEY_IMAGE + "-" + hash(image, ""), PartKinds.IMAGE, image)
         .lookedUp();
+  }
+
+  /** While the pin names no image, the launch template keeps the one of the same declaration. */
+  private Optional<PartSpec> chooseImage(Parts known) {
+    PartSpec declared = image();
+    if (!pin.waits()) {
+      return Optional.of(pin.findId().map(id -> pinned(declared, id)).orElse(declared));
+    }
+    return findLaunchImage(known)
+        .filter(part -> part.key().startsWith(declared.key()))
+        .map(part -> part.key().equals(declared.key()) ? declared : pinned(declared, part.id()));
+  }
+
+  private static PartSpec pinned(PartSpec declared, String id) {
+    return PartSpec.of(declared.key() + "-" + id, PartKinds.IMAGE, Params.Image.named(id))
+        .lookedUp();
+  }
+
+  /** The part of the image that the launch template has, or is being given. */
+  private static Optional<PartState> findLaunchImage(Parts known) {
+    return known
+        .part(PartKinds.KEY_LAUNCH_TEMPLATE)
+        .flatMap(part -> PoolParams.read(part.parameters(), PoolParams.LaunchTemplate.class))
+        .map(template -> template.settings().image())
+        .flatMap(known::ready);
+  }
+
+  /**
+   * @param members empty while they are unknown
+   */
+  public static PoolImages images(Parts known, Optional<List<PoolParams.Member>> members) {
+    boolean written =
+        known
+            .ready(PartKinds.KEY_LAUNCH_TEMPLATE)
+            .filter(part -> part.operation() == null && part.failures() == 0)
+            .isPresent();
+    return new PoolImages(
+        members.map(
+            all ->
+                all.stream()
+                    .map(PoolParams.Member::image)
+                    .filter(Objects::nonNull)
+                    .collect(Collectors.toSet())),
+        findLaunchImage(known).filter(any -> written).map(PartState::id));
+  }
+
+  public Optional<ImageQuery> imageQuery(Account account) {
+    return declaredImage().toQuery(account);
+  }
+
+  private Params.Image declaredImage() {
+    AWSMachinePoolSpec.LaunchTemplate declared = spec.awsLaunchTemplate;
+    return MachineParts.lookUp(
+        declared.ami,
+        declared.imageLookupOrg,
+        declared.imageLookupFormat,
+        declared.imageLookupBaseOS,
+        declared.instanceType,
+        request.getLaunch().getVersion(),
+        network);
   }
 
   /**
@@ -187,25 +248,28 @@ public final class PoolParts {
         declared.sshKeyName != null
             ? declared.sshKeyName
             : cluster.sshKeyName != null ? cluster.sshKeyName : "default";
-    PoolParams.Settings settings =
-        new PoolParams.Settings(
-            image,
-            declared.instanceType,
-            groups,
-            key,
-            declared.iamInstanceProfile,
-            MachineParts.metadata(declared.instanceMetadataOptions),
-            MachineParts.disk(declared.rootVolume),
-            declared.nonRootVolumes == null
-                ? List.of()
-                : declared.nonRootVolumes.stream().map(MachineParts::disk).toList(),
-            declared.spotMarketOptions == null
-                ? null
-                : new Params.Spot(declared.spotMarketOptions.maxPrice),
-            LaunchOptions.privateName(declared.privateDnsName),
-            Ipv6.isEnabled(cluster) ? true : null);
+    Function<String, PoolParams.Settings> settings =
+        imageKey ->
+            new PoolParams.Settings(
+                imageKey,
+                declared.instanceType,
+                groups,
+                key,
+                declared.iamInstanceProfile,
+                MachineParts.metadata(declared.instanceMetadataOptions),
+                MachineParts.disk(declared.rootVolume),
+                declared.nonRootVolumes == null
+                    ? List.of()
+                    : declared.nonRootVolumes.stream().map(MachineParts::disk).toList(),
+                declared.spotMarketOptions == null
+                    ? null
+                    : new Params.Spot(declared.spotMarketOptions.maxPrice),
+                LaunchOptions.privateName(declared.privateDnsName),
+                Ipv6.isEnabled(cluster) ? true : null);
     PoolLaunch launch = request.getLaunch();
-    String revision = hash(settings, launch.getBootstrapRevision());
+    // A pin outdates no instance: the RolloutPolicy decides when they are replaced.
+    String revision =
+        hash(settings.apply(image == null ? null : image().key()), launch.getBootstrapRevision());
     Map<String, String> instanceTags = tags.of("", ROLE, name, tags.kubernetesCluster());
     // An instance is no part: the group has many.
     instanceTags.remove(AwsTags.PART);
@@ -214,7 +278,7 @@ public final class PoolParts {
     return new PoolParams.LaunchTemplate(
         name,
         revision,
-        settings,
+        settings.apply(image),
         launch.getDataSecretName(),
         tags.of(PartKinds.KEY_LAUNCH_TEMPLATE, ROLE, name),
         instanceTags,

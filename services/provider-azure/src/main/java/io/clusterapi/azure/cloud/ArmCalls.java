@@ -216,6 +216,14 @@ public final class ArmCalls {
     return limits.mayList(scaleSet);
   }
 
+  /** One image, or a list of versions. It is empty only if Azure says that there is none. */
+  public Uni<List<ObjectNode>> images(Account account, String path, boolean list) {
+    String uri = ImageReader.withApiVersion(path);
+    return (list ? readAll(account, uri) : read(account, uri).map(List::of))
+        .onFailure(ImageReader::isAbsence)
+        .recoverWithItem(List.of());
+  }
+
   /** The virtual machine sizes of a region. */
   Uni<List<ObjectNode>> sizes(Account account, String location) {
     return registered(account, listSizes(account, location));

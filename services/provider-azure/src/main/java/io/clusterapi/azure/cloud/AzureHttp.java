@@ -133,6 +133,10 @@ public final class AzureHttp implements AutoCloseable {
   private static ObjectNode tree(Buffer body) {
     try {
       JsonNode tree = Mapper.json().readTree(body.toString(StandardCharsets.UTF_8));
+      if (tree.isArray()) {
+        // The Marketplace lists versions without the usual envelope.
+        return Mapper.json().createObjectNode().set("value", tree);
+      }
       return tree instanceof ObjectNode object ? object : Mapper.json().createObjectNode();
     } catch (JsonProcessingException e) {
       // The body is no JSON, for example a proxy's error page. The status still decides.

@@ -2,6 +2,7 @@ package io.clusterapi.azure.cloud;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.azure.planning.ImageName;
 import io.clusterapi.azure.planning.ModelHistory;
 import io.clusterapi.azure.planning.RoleAssignment;
 import io.clusterapi.azure.planning.ScaleSet;
@@ -43,6 +44,7 @@ final class FoundScaleSet {
   private final ModelHistory history;
   private final List<Member> members;
   private final List<Long> created;
+  private final List<String> booted;
 
   /**
    * @param instances with their instance views, listed after the document was read
@@ -53,6 +55,12 @@ final class FoundScaleSet {
     this.members =
         instances.stream().map(this::member).sorted(Comparator.comparing(Member::number)).toList();
     this.created = instances.stream().map(FoundScaleSet::created).toList();
+    this.booted =
+        instances.stream()
+            .flatMap(one -> ImageName.findBooted(one).stream())
+            .distinct()
+            .sorted()
+            .toList();
   }
 
   private Member member(ObjectNode instance) {
@@ -114,7 +122,16 @@ final class FoundScaleSet {
         ArmDriver.state(document),
         history.present().version(),
         document.path("zones").valueStream().map(JsonNode::asText).sorted().toList(),
-        members);
+        members,
+        findImage(document).orElse(null),
+        booted);
+  }
+
+  /** Empty if Azure chooses the version. */
+  private static Optional<String> findImage(ObjectNode scaleSet) {
+    return ImageName.of(scaleSet.at(PROFILE + "/storageProfile/imageReference"))
+        .filter(image -> !image.version().equals(ImageName.LATEST))
+        .map(ImageName::id);
   }
 
   List<Member> released(ScaleSet wanted) {
@@ -150,6 +167,7 @@ final class FoundScaleSet {
     boolean differs =
         target(wanted) > capacity()
             || notedSize() > 0
+            || !findImage(document).equals(findImage(wanted.model().body()))
             || !Documents.hasTags(document.path("tags"), tags(wanted.model()));
     return differs ? Step.WRITE : Step.NONE;
   }

@@ -79,7 +79,14 @@ record ImageReader(ArmCalls calls, Offers offers, Account account, AzureCheck.Im
     return wanted.path().replaceFirst("(?i)/versions/[^/]+$", "");
   }
 
-  private static String withApiVersion(String path) {
+  /** A 404 of a proxy has no code, and one for the subscription says nothing about the image. */
+  static boolean isAbsence(Throwable failure) {
+    return failure.getCause() instanceof ArmFailure arm
+        && arm.status() == 404
+        && !List.of("HTTP 404", "SubscriptionNotFound").contains(arm.code());
+  }
+
+  static String withApiVersion(String path) {
     return path
         + "?api-version="
         + (path.matches("(?i).*galleries/.*") ? GALLERY_API : ArmType.MACHINE.apiVersion());

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.azure.planning.ArmType;
+import io.clusterapi.azure.planning.ImageName;
 import io.clusterapi.azure.planning.Params;
 import io.clusterapi.azure.planning.RoleAssignment;
 import io.clusterapi.azure.planning.aks.AksParams;
@@ -12,6 +13,7 @@ import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.CloudResource;
 import io.clusterapi.provider.driver.Collateral;
 import io.clusterapi.provider.driver.PartTry;
+import io.clusterapi.provider.image.ImageUse;
 import io.clusterapi.provider.part.PartOutcome;
 import io.clusterapi.provider.part.PartRequest.Verb;
 import io.clusterapi.provider.secret.BootstrapData;
@@ -116,6 +118,7 @@ final class MachineDriver extends ArmDriver {
     if (!principal.isEmpty()) {
       attributes.put(RoleAssignment.PRINCIPAL, principal);
     }
+    ImageName.findBooted(found).ifPresent(image -> attributes.put(ImageUse.ATTRIBUTE, image));
     return attributes;
   }
 

@@ -17,6 +17,7 @@ import io.clusterapi.model.infrastructure.azure.AzureMachineStatus;
 import io.clusterapi.model.infrastructure.azure.AzureMachineTemplate;
 import io.clusterapi.model.infrastructure.azure.descriptor.AzureFeatures;
 import io.clusterapi.provider.boot.BootWatch;
+import io.clusterapi.provider.image.ImageQuery;
 import io.clusterapi.provider.lifecycle.HostRequest;
 import io.clusterapi.provider.lifecycle.InfraClusterController.Refusal;
 import io.clusterapi.provider.lifecycle.InfraMachineController;
@@ -104,6 +105,17 @@ public final class AzureMachineController
         .flatMap(machine -> PowerState.lookup(machine, parts))
         .map(desired::with)
         .orElse(desired);
+  }
+
+  @Override
+  protected Optional<ImageQuery> imageQuery(
+      AzureMachine object, HostContext<AzureCluster> context, Account account) {
+    return new MachineParts(object, context, Parts.NONE).imageQuery(account);
+  }
+
+  @Override
+  protected Optional<PartState> instance(Parts parts) {
+    return MachineParts.machine(parts);
   }
 
   @Override

@@ -15,6 +15,8 @@ import io.clusterapi.model.infrastructure.azure.AzureMachinePool;
 import io.clusterapi.model.infrastructure.azure.AzureMachinePoolSpec.RollingUpdate;
 import io.clusterapi.model.infrastructure.azure.AzureMachinePoolStatus;
 import io.clusterapi.model.infrastructure.azure.AzureMachinePoolStatus.InstanceStatus;
+import io.clusterapi.provider.image.ImageQuery;
+import io.clusterapi.provider.image.PoolImages;
 import io.clusterapi.provider.lifecycle.InfraClusterController.Refusal;
 import io.clusterapi.provider.lifecycle.InfraPoolController;
 import io.clusterapi.provider.lifecycle.V1Beta1Conditions;
@@ -27,6 +29,7 @@ import io.fabric8.kubernetes.api.model.IntOrString;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Keeps the scale set of a MachinePool. */
 public final class AzurePoolController extends InfraPoolController<AzureMachinePool, AzureCluster> {
@@ -101,6 +104,19 @@ public final class AzurePoolController extends InfraPoolController<AzureMachineP
                             "Azure could not start instance %s; delete its Machine to try again: %s"
                                 .formatted(member.number(), member.failure()))
                     .map(Diagnosis::of));
+  }
+
+  @Override
+  protected Optional<ImageQuery> imageQuery(
+      AzureMachinePool pool, PoolContext<AzureCluster> context, Account account) {
+    return new PoolParts(pool, context).imageQuery(account);
+  }
+
+  @Override
+  protected PoolImages images(Parts parts) {
+    Optional<ScaleSet.State> state = ScaleSet.State.of(parts);
+    return new PoolImages(
+        state.map(ScaleSet.State::booted).map(Set::copyOf), state.map(ScaleSet.State::image));
   }
 
   @Override

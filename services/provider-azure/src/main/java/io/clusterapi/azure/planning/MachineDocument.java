@@ -73,7 +73,13 @@ final class MachineDocument {
     return all;
   }
 
-  private ObjectNode image(String version) {
+  /** Gives the properties of a virtual machine, or a scale set's profile, the image with the ID. */
+  static void pin(ObjectNode properties, String id) {
+    ObjectNode storage = properties.withObjectProperty("storageProfile");
+    storage.set("imageReference", ImageName.pin(storage.withObjectProperty("imageReference"), id));
+  }
+
+  ObjectNode image(String version) {
     Image image = spec.image;
     if (image == null) {
       return WindowsHosts.isWindows(spec)

@@ -12,9 +12,12 @@ import io.clusterapi.model.infrastructure.azure.AzureCluster;
 import io.clusterapi.model.infrastructure.azure.AzureMachine;
 import io.clusterapi.model.infrastructure.azure.AzureMachineSpec;
 import io.clusterapi.model.infrastructure.azure.AzureMachineSpec.NetworkInterface;
+import io.clusterapi.provider.image.ImageChoice;
+import io.clusterapi.provider.image.ImageQuery;
 import io.clusterapi.provider.lifecycle.HostRequest;
 import io.clusterapi.provider.lifecycle.InfraMachineController.HostContext;
 import io.clusterapi.provider.lifecycle.Marks;
+import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.DesiredParts;
 import io.clusterapi.provider.part.PartSpec;
 import io.clusterapi.provider.part.PartState;
@@ -40,6 +43,7 @@ public final class MachineParts {
   private final Place place;
   private final AzureTags tags;
   private final String clusterName;
+  private final ImageChoice pin;
 
   public MachineParts(AzureMachine machine, HostContext<AzureCluster> context, Parts known) {
     this.machine = machine;
@@ -50,6 +54,7 @@ public final class MachineParts {
     this.clusterParts = context.clusterParts();
     this.clusterName = context.clusterName();
     this.known = known;
+    this.pin = context.image();
     this.place = new Place(context.cluster());
     Map<String, String> additional = new TreeMap<>();
     if (context.cluster().getSpec().additionalTags != null) {
@@ -345,6 +350,7 @@ public final class MachineParts {
                 zone,
                 set.map(one -> place.id(ArmType.AVAILABILITY_SET, one)).orElse(null),
                 nics);
+    chooseImage().ifPresent(id -> MachineDocument.pin(body.withObjectProperty("properties"), id));
     place.inEdgeZone(body);
     body.setAll(
         Json.object("tags", tags.ofMachine(KEY_MACHINE, role(), machine.getMetadata().getName())));
@@ -357,6 +363,24 @@ public final class MachineParts {
             namespace,
             request.dataSecret(),
             spec.sshPublicKey == null ? "" : spec.sshPublicKey));
+  }
+
+  /** An existing machine keeps its reference, and so does a creation while the pin names none. */
+  private Optional<String> chooseImage() {
+    if (!pin.waits() && known.id(KEY_MACHINE).isEmpty()) {
+      return pin.findId();
+    }
+    // Only a declared image can be "latest", so most machines need not read their parameters.
+    return machine(known)
+        .filter(any -> spec.image != null)
+        .flatMap(part -> ScaleSet.read(part.parameters(), Params.Machine.class))
+        .map(Params.Machine::body)
+        .flatMap(ImageName::findBooted);
+  }
+
+  public Optional<ImageQuery> imageQuery(Account account) {
+    return ImageName.of(new MachineDocument(machine, spec, name).image(request.version()))
+        .map(image -> image.toQuery(place, account));
   }
 
   /** State of the part that is the virtual machine. */

@@ -13,7 +13,10 @@ import io.clusterapi.model.infrastructure.azure.AzureMachinePoolSpec;
 import io.clusterapi.model.infrastructure.azure.AzureMachineSpec;
 import io.clusterapi.model.infrastructure.azure.AzureMachineSpec.NetworkInterface;
 import io.clusterapi.planning.ChildNames;
+import io.clusterapi.provider.image.ImageChoice;
+import io.clusterapi.provider.image.ImageQuery;
 import io.clusterapi.provider.lifecycle.InfraPoolController.PoolContext;
+import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.DesiredParts;
 import io.clusterapi.provider.part.PartSpec;
 import io.clusterapi.provider.part.PartState;
@@ -37,12 +40,14 @@ public final class PoolParts {
   private final Place place;
   private final AzureTags tags;
   private final String name;
+  private final ImageChoice pin;
 
   public PoolParts(AzureMachinePool pool, PoolContext<AzureCluster> context) {
     this.pool = pool;
     this.spec = pool.getSpec();
     this.machine = asMachine(spec);
     this.request = context.request();
+    this.pin = context.image();
     this.place = new Place(context.cluster());
     this.name =
         WindowsHosts.isWindows(machine)
@@ -102,12 +107,19 @@ public final class PoolParts {
   /** The scale set does not depend on the size's check, or a wrong size would stop releases. */
   public DesiredParts desired(Parts known) {
     PartSpec size = size(zones().stream().findFirst().orElse(""));
-    ScaleSet.Model model = known.ready(size.key()).map(this::model).orElse(null);
+    Optional<String> image = pin.waits() ? findPresentImage(known) : pin.findId();
+    boolean lacksImage = pin.waits() && image.isEmpty();
+    ScaleSet.Model model =
+        known
+            .ready(size.key())
+            .filter(any -> !lacksImage)
+            .map(found -> model(found, image))
+            .orElse(null);
     // A zone that loses the size later must not stop the other zones.
     if (known.part(ScaleSet.KEY).filter(PartState::exists).isEmpty()) {
       List<PartSpec> checks =
           zones().isEmpty() ? List.of(size) : zones().stream().map(this::size).toList();
-      if (checks.stream().anyMatch(check -> known.ready(check.key()).isEmpty())) {
+      if (lacksImage || checks.stream().anyMatch(check -> known.ready(check.key()).isEmpty())) {
         return DesiredParts.all(checks);
       }
     }
@@ -173,7 +185,23 @@ public final class PoolParts {
     return PartSpec.of(key, PartKeys.SIZE, wanted).lookedUp();
   }
 
-  private ScaleSet.Model model(PartState size) {
+  /** While the pin names no image, the scale set keeps its version of the declared one. */
+  private Optional<String> findPresentImage(Parts known) {
+    return ScaleSet.State.of(known)
+        .map(ScaleSet.State::image)
+        .filter(id -> declaredImage().filter(image -> image.isDefinitionOf(id)).isPresent());
+  }
+
+  private Optional<ImageName> declaredImage() {
+    return ImageName.of(
+        new MachineDocument(pool, machine, name).image(request.getLaunch().getVersion()));
+  }
+
+  public Optional<ImageQuery> imageQuery(Account account) {
+    return declaredImage().map(image -> image.toQuery(place, account));
+  }
+
+  private ScaleSet.Model model(PartState size, Optional<String> image) {
     PoolLaunch launch = request.getLaunch();
     ObjectNode body =
         new MachineDocument(pool, machine, name)
@@ -203,6 +231,7 @@ public final class PoolParts {
     // The hash comes first: the fields below follow from the cluster, and replace no instance.
     String revision =
         ChildNames.suffix(10, text(body), key, launch.getVersion(), launch.getBootstrapRevision());
+    image.ifPresent(id -> MachineDocument.pin(profile, id));
     profile.set("networkProfile", network(size));
     if (!zones().isEmpty()) {
       body.set("zones", Json.array(zones().toArray()));

@@ -38,13 +38,17 @@ public record ScaleSet(
    *
    * @param capacity its size, with the replacements that are still to start
    * @param version of Kubernetes, for new instances
+   * @param image the ID of the image for new instances; null if Azure chooses
+   * @param booted the IDs of the instances' images; null in what release 0.7 has stored
    */
   public record State(
       int capacity,
       String provisioningState,
       String version,
       List<String> zones,
-      List<Member> members) {
+      List<Member> members,
+      String image,
+      List<String> booted) {
     /** Empty until the scale set has been observed. */
     public static Optional<State> of(Parts parts) {
       return parts.part(KEY).flatMap(part -> read(part.attribute(STATE), State.class));

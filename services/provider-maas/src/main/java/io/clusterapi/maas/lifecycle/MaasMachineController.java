@@ -13,6 +13,7 @@ import io.clusterapi.model.infrastructure.maas.MaasMachineSpec;
 import io.clusterapi.model.infrastructure.maas.MaasMachineStatus;
 import io.clusterapi.model.infrastructure.maas.MaasMachineTemplate;
 import io.clusterapi.provider.boot.BootWatch;
+import io.clusterapi.provider.image.ImageQuery;
 import io.clusterapi.provider.lifecycle.HostRequest;
 import io.clusterapi.provider.lifecycle.InfraMachineController;
 import io.clusterapi.provider.part.Account;
@@ -53,6 +54,18 @@ public final class MaasMachineController
   @Override
   protected Optional<Diagnosis> refusal(MaasMachine object) {
     return Unsupported.in(object.getSpec());
+  }
+
+  @Override
+  protected Optional<ImageQuery> imageQuery(
+      MaasMachine object, HostContext<MaasCluster> context, Account account) {
+    return Optional.ofNullable(object.getSpec().image)
+        .map(name -> ImageQuery.of(account, false, name, ""));
+  }
+
+  @Override
+  protected Optional<PartState> instance(Parts parts) {
+    return parts.part(PartKinds.KEY_MACHINE);
   }
 
   @Override

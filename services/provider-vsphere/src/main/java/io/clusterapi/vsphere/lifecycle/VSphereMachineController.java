@@ -9,10 +9,12 @@ import io.clusterapi.model.core.FailureDomain;
 import io.clusterapi.model.core.V1Beta1Condition;
 import io.clusterapi.model.infrastructure.vsphere.VSphereCluster;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachine;
+import io.clusterapi.model.infrastructure.vsphere.VSphereMachineSpec;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachineStatus;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachineTemplate;
 import io.clusterapi.model.ipam.IPAddress;
 import io.clusterapi.model.ipam.IPAddressClaim;
+import io.clusterapi.provider.image.ImageQuery;
 import io.clusterapi.provider.lifecycle.HostPlacement;
 import io.clusterapi.provider.lifecycle.HostRequest;
 import io.clusterapi.provider.lifecycle.InfraClusterController.Refusal;
@@ -139,6 +141,22 @@ public final class VSphereMachineController
     }
     String thumbprint = object.getSpec().thumbprint == null ? "" : object.getSpec().thumbprint;
     return new VCenterAccount(server, thumbprint, of.namespace(), of.secret()).account();
+  }
+
+  @Override
+  protected Optional<ImageQuery> imageQuery(
+      VSphereMachine object, HostContext<VSphereCluster> context, Account account) {
+    VSphereMachineSpec spec = new MachineParts(object, context, Parts.NONE).placed();
+    return Optional.ofNullable(spec.template)
+        .map(
+            name ->
+                ImageQuery.of(
+                    account, false, name, spec.datacenter == null ? "" : spec.datacenter));
+  }
+
+  @Override
+  protected Optional<PartState> instance(Parts parts) {
+    return parts.part(PartKinds.KEY_MACHINE);
   }
 
   @Override

@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import software.amazon.awssdk.services.ec2.model.InstanceTypeInfo;
 
 /**
  * Finds the machine image: the one named, else the newest for the Kubernetes version and processor.
@@ -73,12 +74,7 @@ public final class ImageDriver extends LookedUpDriver {
 
   /** The image that EKS recommends for the minor version. */
   private Uni<Optional<String>> recommended(PartTry attempt, Params.Image image, String cpu) {
-    String name =
-        "/aws/service/eks/optimized-ami/%s/amazon-linux-2023/%s/%s/recommended/image_id"
-            .formatted(
-                EksVersion.parse(image.version()).map(EksVersion::toString).orElse(image.version()),
-                cpu,
-                image.eksFamily().endsWith("GPU") ? "nvidia" : "standard");
+    String name = eksParameter(image, cpu);
     return LimitedCalls.absentIfUnknown(calls.readParameter(attempt.account(), name))
         .onItem()
         .ifNull()
@@ -94,6 +90,21 @@ public final class ImageDriver extends LookedUpDriver {
                         attempt,
                         "")))
         .map(Optional::of);
+  }
+
+  static String eksParameter(Params.Image image, String cpu) {
+    return "/aws/service/eks/optimized-ami/%s/amazon-linux-2023/%s/%s/recommended/image_id"
+        .formatted(
+            EksVersion.parse(image.version()).map(EksVersion::toString).orElse(image.version()),
+            cpu,
+            image.eksFamily().endsWith("GPU") ? "nvidia" : "standard");
+  }
+
+  static String architectureOf(InstanceTypeInfo type) {
+    return type.processorInfo().supportedArchitecturesAsStrings().stream()
+        .filter(cpu -> cpu.equals("x86_64") || cpu.equals("arm64"))
+        .findFirst()
+        .orElse("x86_64");
   }
 
   /** Whether the machine is a bastion. The AWSCluster chooses its image. */
@@ -133,10 +144,7 @@ public final class ImageDriver extends LookedUpDriver {
                             : field(attempt, "instanceType"),
                         "%s is not offered in %s".formatted(type, attempt.account().scope())));
               }
-              return found.get().processorInfo().supportedArchitecturesAsStrings().stream()
-                  .filter(cpu -> cpu.equals("x86_64") || cpu.equals("arm64"))
-                  .findFirst()
-                  .orElse("x86_64");
+              return architectureOf(found.get());
             })
         .invoke(processor -> processors.put(place, processor));
   }

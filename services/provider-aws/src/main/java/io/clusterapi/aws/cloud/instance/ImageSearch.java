@@ -17,16 +17,16 @@ public record ImageSearch(AwsCalls calls, Account account, Params.Image image) {
   private static final Pattern VERSION = Pattern.compile("(?<![\\d.])1\\.\\d\\d\\.\\d+");
 
   String namePattern(String version) {
-    return image
-        .nameFormat()
-        .replaceAll("\\{\\{-? *(\\.\\w+) *-?}}", "{{$1}}")
-        .replace("{{.BaseOS}}", image.baseOs())
-        .replace("{{.K8sVersion}}", version);
+    return image.namePattern(version);
   }
 
   /** The newest image comes first. */
   Uni<List<Image>> find(String version, String... architectures) {
-    String name = namePattern(version);
+    return describe(image.owner(), namePattern(version), false, architectures);
+  }
+
+  Uni<List<Image>> describe(
+      String owner, String name, boolean deprecated, String... architectures) {
     return calls
         .ec2(
             account,
@@ -35,7 +35,8 @@ public record ImageSearch(AwsCalls calls, Account account, Params.Image image) {
             ec2 ->
                 ec2.describeImages(
                     r ->
-                        r.owners(image.owner())
+                        r.owners(owner)
+                            .includeDeprecated(deprecated ? true : null)
                             .filters(
                                 AwsCalls.filter("name", name),
                                 AwsCalls.filter("architecture", architectures),

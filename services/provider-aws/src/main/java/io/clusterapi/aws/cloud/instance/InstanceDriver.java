@@ -12,6 +12,7 @@ import io.clusterapi.provider.driver.Absences;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.PartTry;
+import io.clusterapi.provider.image.ImageUse;
 import io.clusterapi.provider.limit.SteadyClock;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.PartOutcome;
@@ -369,6 +370,7 @@ public final class InstanceDriver extends Ec2Driver {
     put(attributes, "privateDns", instance.privateDnsName());
     put(attributes, "publicIp", instance.publicIpAddress());
     put(attributes, "publicDns", instance.publicDnsName());
+    put(attributes, ImageUse.ATTRIBUTE, instance.imageId());
     put(attributes, "lifecycle", instance.instanceLifecycleAsString());
     return attributes;
   }

@@ -173,7 +173,8 @@ public final class ScalingGroupStates {
         tag(instance, AwsTags.REVISION),
         tag(instance, AwsTags.VERSION),
         addresses,
-        InstanceDriver.ipv6(instance));
+        InstanceDriver.ipv6(instance),
+        instance.imageId());
   }
 
   private static String tag(Instance instance, String key) {

@@ -81,6 +81,6 @@ class MemberReadsTest {
 
   private void addKnown(String id, String lifecycle, String state) {
     add(id, lifecycle);
-    known.put(id, new Member(id, "zone", state, false, "1", "v1.34.3", Map.of(), null));
+    known.put(id, new Member(id, "zone", state, false, "1", "v1.34.3", Map.of(), null, null));
   }
 }

@@ -89,18 +89,31 @@ public final class Inventory {
         .map(Finder.Found::path);
   }
 
-  public Uni<Properties> template(Account account, String center, Params.Source source) {
-    String name = source.template();
-    Uni<Optional<ManagedObject>> byUuid =
-        name.matches("[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}")
-            ? calls.byInstanceUuid(account, name)
-            : Uni.createFrom().item(Optional.empty());
-    Uni<ManagedObject> found =
-        byUuid.flatMap(
+  private Uni<Optional<ManagedObject>> byUuid(Account account, String name) {
+    return name.matches("[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}")
+        ? calls.byInstanceUuid(account, name)
+        : Uni.createFrom().item(Optional.empty());
+  }
+
+  Uni<Boolean> hasTemplate(Account account, String center, String name) {
+    return byUuid(account, name)
+        .flatMap(
             one ->
                 one.isPresent()
-                    ? Uni.createFrom().item(one.get())
-                    : object(account, InventoryKind.TEMPLATE, center, name, "spec.template"));
+                    ? Uni.createFrom().item(true)
+                    : find(account, InventoryKind.TEMPLATE, center, name)
+                        .map(all -> !all.isEmpty()));
+  }
+
+  public Uni<Properties> template(Account account, String center, Params.Source source) {
+    String name = source.template();
+    Uni<ManagedObject> found =
+        byUuid(account, name)
+            .flatMap(
+                one ->
+                    one.isPresent()
+                        ? Uni.createFrom().item(one.get())
+                        : object(account, InventoryKind.TEMPLATE, center, name, "spec.template"));
     return found
         .flatMap(
             template ->
