@@ -82,6 +82,11 @@ public final class CloudLedger {
     return LedgerReader.read(port, true).stream().map(Entry::of).toList();
   }
 
+  /** The whole ledger of all clouds, with everything that the simulator records. */
+  public List<JsonNode> entries() {
+    return LedgerReader.read(port, false);
+  }
+
   /** As {@link #live()}, with everything that the simulator records. */
   List<LedgerEntry> liveEntries() {
     return LedgerReader.read(port, true).stream()
