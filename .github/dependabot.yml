@@ -12,5 +12,5 @@ updates:
   directory: /
   schedule: {interval: monthly}
 - package-ecosystem: pip
-  directories: [/examples/python, /e2e/src/test/python]
+  directories: [/examples/python, /e2e/src/test/python, /deploy/manual]
   schedule: {interval: monthly}
