@@ -43,7 +43,13 @@
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>
-  <build><plugins>
+  <build>
+    <resources>
+      <resource><directory>src/main/resources</directory></resource>
+      <!-- The manual's site, if deploy/manual/build has run. -->
+      <resource><directory>../../target/manual</directory><targetPath>page/manual</targetPath></resource>
+    </resources>
+    <plugins>
     <plugin><groupId>io.quarkus</groupId><artifactId>quarkus-maven-plugin</artifactId></plugin>
     <!-- What the page at /swagger-ui/ is drawn with: two of the archive's files. -->
     <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>

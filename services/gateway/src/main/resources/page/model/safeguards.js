@@ -53,7 +53,7 @@ export function snapshotProblem(cluster, objects) {
   const found = current?.status === "False" ? current : failed && condition(last, "Stalled");
   if (!found) return undefined;
   const [tone, text] = found.reason === "SnapshotLate" ? ["warn", "A snapshot is overdue"] : ["bad", "Snapshots are failing"];
-  return { tone, text, since: found.lastTransitionTime, detail: found.message, subject: failed ? keyOf(last) : undefined };
+  return { tone, text, since: found.lastTransitionTime, detail: found.message, subject: failed ? keyOf(last) : undefined, alert: "CapiSnapshotsFail" };
 }
 
 /** The cluster's snapshots, its last restore, and the schedules and stores that serve it. The Cluster may be gone. */

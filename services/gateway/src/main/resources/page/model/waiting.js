@@ -9,9 +9,11 @@
  * @property {{time: string, overdue: boolean, responsible: string}} [due] when the next progress is due
  * @property {{text: string, command: string, effect: "Look" | "Fix" | "Destroy"}[]} [next] what to do
  * @property {string} [subject] the key of the object
+ * @property {string} [alert] the alert whose runbook applies
  */
 
 const TONES = { Nothing: "good", Time: "busy", Retry: "warn", Release: "idle", Repair: "bad" };
+const ALERTS = { Retry: "CapiClusterFails", Repair: "CapiClusterFails" };
 
 /** Whether the answer has become outdated by the clock alone. */
 export const hasExpired = (wait, now) => [wait, wait?.hold].some((one) => one?.need === "Time" && Date.parse(one.deadline) < now);
@@ -27,5 +29,6 @@ export function toNotice({ need, text, since, detail, deadline, overdue = false,
     due: deadline && { time: deadline, overdue, responsible },
     next: need === "Time" ? [] : next,
     subject: objects.has(object) ? object : undefined,
+    alert: ALERTS[need] ?? (overdue ? "CapiClusterOverdue" : undefined),
   };
 }

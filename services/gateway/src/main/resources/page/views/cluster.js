@@ -14,6 +14,7 @@ import { Actions } from "./actions.js";
 import { details } from "./details.js";
 import { domains } from "./domains.js";
 import { holdCards } from "./holds.js";
+import { runbookLink } from "./manual.js";
 import { badge, blank, icon, meter } from "./marks.js";
 import { linkWith } from "./navigation.js";
 import { remember } from "./redraw.js";
@@ -23,14 +24,14 @@ import { TreeView } from "./tree.js";
 import { Why } from "./why.js";
 
 /** @param {import("../model/waiting.js").Notice} notice */
-function sentence({ tone, text, since, detail, due, next = [], subject }, then, now, name = "State", action = nothing) {
+function sentence({ tone, text, since, detail, due, next = [], subject, alert }, then, now, name = "State", action = nothing) {
   return html`<section class="sentence ${tone}" aria-label=${name}>${icon(tone)}
     <div>
       <p class="says"><span aria-live="polite">${due?.overdue ? "Overdue: " : ""}${text}</span>${since ? html`<span class="when">, since ${moment(since, now)} (${age(since, then)}).</span>` : "."}</p>
       ${detail ? html`<p class="detail">${capitalized(detail)}</p>` : nothing}
       ${due ? html`<p class="detail">Progress ${due.overdue ? "was" : "is"} due by ${moment(due.time, now)} from ${due.responsible}.</p>` : nothing}
       ${next.map((step) => html`<p class="advice">${step.text}${step.effect === "Destroy" ? html`. <b>This cannot be undone</b>` : nothing}: <code>${step.command}</code></p>`)}
-      ${subject ? html`<p class="advice"><a href=${linkWith({ object: subject })}>Show the ${subject.split("/")[0]}</a></p>` : nothing}
+      <p class="advice links">${subject ? html`<a href=${linkWith({ object: subject })}>Show the ${subject.split("/")[0]}</a>` : nothing}${runbookLink(alert)}</p>
     </div>${action}
   </section>`;
 }

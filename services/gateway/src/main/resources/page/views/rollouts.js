@@ -7,6 +7,7 @@ import { formatRoute } from "../model/route.js";
 import { TONES } from "../model/state.js";
 import { capitalized, count, moment, readable, selectorText, spaced } from "../model/words.js";
 import { windowLine } from "./holds.js";
+import { runbookLink } from "./manual.js";
 import { badge, blank, icon } from "./marks.js";
 import { clusterLink, setQuery } from "./navigation.js";
 import { remember } from "./redraw.js";
@@ -113,7 +114,7 @@ export class RolloutsScreen {
       <header>
         <div><h3>${index + 1}. ${spec.name}</h3><small>${rules.filter(Boolean).join(" · ")}</small></div>
         ${badge({ tone: PHASE_TONES[status.phase] ?? "idle", title: spaced(status.phase ?? "Waiting") })}
-        <span>${describedStage(policy) === spec.name ? "" : readable(status.message ?? "", now)}</span>${tally(status)}<span>${this.#steering.approveButton(policy, stage)}</span>
+        <span>${describedStage(policy) === spec.name ? "" : readable(status.message ?? "", now)} ${runbookLink(status.phase === "Failed" && "CapiRolloutStalled")}</span>${tally(status)}<span>${this.#steering.approveButton(policy, stage)}</span>
       </header>
       ${clusterLines(shown, { q: `stage:${idOf(policy.metadata)}/${spec.name}/` }, now, (member) => this.#steering.skipButton(policy, member))}
     </li>`;

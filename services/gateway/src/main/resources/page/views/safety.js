@@ -4,6 +4,7 @@ import { session } from "../api/session.js";
 import { live } from "../lit/directives/live.js";
 import { html, nothing } from "../lit/lit-html.js";
 import { capitalized, clock, day, readable } from "../model/words.js";
+import { runbookLink } from "./manual.js";
 import { badge, blank, icon, since } from "./marks.js";
 import { clusterLink, setQuery } from "./navigation.js";
 import { redraw, remember } from "./redraw.js";
@@ -37,7 +38,7 @@ const unreadLine = ({ kind, namespace, message }) => html`<li data-unread=${kind
 
 const backupLine = ({ verdict, message, location, warnings = [] }) => html`<li data-backup=${verdict}>
   <span><b>Backup</b></span>${verdict === "Safe" && !location ? badge({ tone: "idle", title: "None" }) : verdictBadge(verdict)}
-  <span>${message} ${location ? html`<code>${location}</code>` : nothing}</span></li>
+  <span>${message} ${location ? html`<code>${location}</code>` : nothing} ${runbookLink({ Unsafe: "CapiPlaneBackupOld", Warning: "CapiPlaneBackupFails" }[verdict])}</span></li>
   ${warnings.map((warning) => html`<li><span><b>Backup</b></span>${verdictBadge("Warning")}<span>${warning}</span></li>`)}`;
 
 const others = (items) => (items.length > MOST_ROWS ? html`<p class="muted">Search to see the other ${(items.length - MOST_ROWS).toLocaleString("en")}.</p>` : nothing);

@@ -3,6 +3,7 @@ import { describeOutages } from "../api/outages.js";
 import { session, signOut } from "../api/session.js";
 import { html, nothing } from "../lit/lit-html.js";
 import { loginCommand } from "./command-line.js";
+import { manualLink } from "./manual.js";
 import { icon } from "./marks.js";
 
 const THEME = "capi-theme";
@@ -23,6 +24,7 @@ export function shell(content) {
     <header class="top">
       <a class="brand" href="#/" data-key="g"><img src="/page/icon.svg" alt="" width="22" height="22">Cluster API <span>on Kafka</span></a>
       ${session.user ? html`<span class="live ${outage ? "behind" : ""}">${outage ? "Reconnecting" : "Live"}</span>` : nothing}
+      ${manualLink()}
       <button class="plain" aria-label="Switch between light and dark" title="Light or dark" @click=${switchTheme}>${icon("theme")}</button>
       ${session.user ? html`${loginCommand()}<span class="user" title=${session.user.user}>${session.user.displayName ?? session.user.user}</span><button class="plain" @click=${signOut}>Sign out</button>` : nothing}
     </header>

@@ -3,7 +3,12 @@ package io.clusterapi.e2e.documents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Each shipped alert has a runbook, and each runbook an alert. */
@@ -37,6 +42,21 @@ class RunbooksTest {
             alert ->
                 assertThat(alert.at("/annotations/runbook").asText())
                     .isEqualTo(PAGE + "#" + Manual.anchor(alert.path("alert").asText())));
+  }
+
+  @Test
+  void theWebUiLinksOnlyToRunbooksThatExist() throws IOException {
+    Pattern name = Pattern.compile("\"(Capi[A-Z]\\w+)\"");
+    try (Stream<Path> files =
+        Files.walk(Manual.ROOT.resolve("services/gateway/src/main/resources/page"))) {
+      assertThat(
+              files
+                  .filter(Files::isRegularFile)
+                  .flatMap(file -> name.matcher(Manual.text(file)).results())
+                  .map(found -> found.group(1)))
+          .isNotEmpty()
+          .isSubsetOf(alerts.stream().map(alert -> alert.path("alert").asText()).toList());
+    }
   }
 
   @Test

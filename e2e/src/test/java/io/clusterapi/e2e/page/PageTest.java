@@ -196,13 +196,14 @@ class PageTest {
 
   @Test
   @Order(6)
-  void plansNameTheMachinesThatWouldBeReplacedAndChangeNothing() {
+  void plansNameTheMachinesThatWouldBeReplacedAndChangeNothing() throws IOException {
     ObjectNode before = cluster.cluster().orElseThrow();
     String[] machines = new ClassCluster(stack, cluster).machineNames().toArray(String[]::new);
     user.click("Upgrade");
     user.choose("version", "v1.35.3");
     user.sees("[data-plan=planned]", "3 machines will be replaced");
     user.sees("[data-plan=planned]", machines);
+    captureForTheManual("plan");
     user.press(Keys.ESCAPE);
     user.seesCount("dialog", 0);
 
@@ -223,6 +224,7 @@ class PageTest {
     user.sees(".sentence.bad", "Machine " + brokenMachine, "since", "delete the Machine");
     user.sees(".title .badge", "Degraded");
     whileBroken = Instant.now();
+    captureForTheManual("cluster");
 
     new ClassCluster(stack, cluster)
         .edit(
@@ -257,6 +259,20 @@ class PageTest {
     user.seesCount(".past " + MACHINES, 2);
     user.click("Back to now");
     user.seesCount("main:not(.past) " + MACHINES, 3);
+  }
+
+  @Test
+  @Order(8)
+  void aFailureLinksToItsRunbookInTheGatewaysManual() {
+    assumeTrue(
+        Files.exists(Settings.root().resolve("target/manual")),
+        "needs a gateway that was built after deploy/manual/build");
+    user.open(KIOSK + "?at=" + whileBroken);
+    user.sees(".top a[href='/manual/']", "Manual");
+    user.sees(".sentence.bad .runbook", "Open the runbook");
+
+    user.open((String) user.run("return document.querySelector('.sentence.bad .runbook').href"));
+    user.sees("h2:target", "CapiClusterFails");
   }
 
   @Test
@@ -496,6 +512,12 @@ class PageTest {
   private void awaitSettled(int machines) {
     user.seesCount(MACHINES + "[data-tone=good]", machines);
     user.sees(".sentence", "Waiting for nothing");
+  }
+
+  private void captureForTheManual(String name) throws IOException {
+    user.resize(1280, 900);
+    user.capture(name);
+    user.resize(1360, 1400);
   }
 
   private void assertFitsTheWindow() {

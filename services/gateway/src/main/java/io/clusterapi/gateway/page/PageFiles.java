@@ -10,6 +10,7 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -19,6 +20,7 @@ import java.util.regex.Pattern;
 
 /**
  * Serves {@code page/index.html} at {@code /} to browsers, and all other files at {@code /page/}.
+ * If the build includes the manual's site in {@code page/manual}, it is served at {@code /manual/}.
  */
 public final class PageFiles {
   /**
@@ -30,6 +32,11 @@ public final class PageFiles {
           + " frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types lit-html";
 
   private static final String PREFIX = "/page/";
+  private static final String MANUAL = "manual/";
+  private static final String BUILD_MODULE = "model/build.js";
+  private static final String NO_MANUAL =
+      "This build of the gateway does not include the manual. Read docs/README.md in the package"
+          + " or the checkout. To include the manual, run deploy/manual/build before you build.\n";
   private static final int MAX_NAME = 200;
 
   /** No segment begins with a dot, so no name leaves the folder. */
@@ -43,12 +50,14 @@ public final class PageFiles {
           "css", "text/css; charset=utf-8",
           "svg", "image/svg+xml",
           "json", "application/json",
+          "txt", "text/plain; charset=utf-8",
           "png", "image/png",
           "ico", "image/x-icon",
           "woff2", "font/woff2");
 
   private final Vertx vertx;
   private final Optional<Path> folder;
+  private final boolean hasManual;
   private final Map<String, PageFile> cached = new ConcurrentHashMap<>();
 
   /**
@@ -56,6 +65,10 @@ public final class PageFiles {
    * @throws IllegalStateException if the folder does not exist
    */
   public PageFiles(Vertx vertx, Optional<Path> folder) {
+    this(vertx, folder, PageFiles.class.getResource(PREFIX + MANUAL + "index.html") != null);
+  }
+
+  PageFiles(Vertx vertx, Optional<Path> folder, boolean jarHasManual) {
     if (folder.isPresent() && !Files.isDirectory(folder.get())) {
       throw new IllegalStateException(
           "capi.page.folder: expected a directory with the web UI's files, found no directory "
@@ -63,6 +76,7 @@ public final class PageFiles {
     }
     this.vertx = vertx;
     this.folder = folder;
+    this.hasManual = jarHasManual || findOverride(MANUAL + "index.html").isPresent();
   }
 
   public void mount(Router router) {
@@ -72,6 +86,27 @@ public final class PageFiles {
         .method(HttpMethod.GET)
         .method(HttpMethod.HEAD)
         .handler(context -> serve(context, context.normalizedPath().replaceFirst("^/page/?", "")));
+    router
+        .route("/" + MANUAL + "*")
+        .method(HttpMethod.GET)
+        .method(HttpMethod.HEAD)
+        .handler(this::serveManual);
+  }
+
+  private void serveManual(RoutingContext context) {
+    String name = context.normalizedPath().substring(1);
+    if (!hasManual) {
+      context
+          .response()
+          .setStatusCode(404)
+          .putHeader("Content-Type", TYPES.get("txt"))
+          .end(NO_MANUAL);
+    } else if (name.startsWith(MANUAL)) {
+      serve(context, name.endsWith("/") ? name + "index.html" : name);
+    } else {
+      // The site's links are relative, so its address needs the final slash.
+      context.redirect("/" + MANUAL);
+    }
   }
 
   /** Clients of the API do not ask for HTML. For them, nothing is at {@code /}. */
@@ -108,7 +143,11 @@ public final class PageFiles {
       return Optional.of(
           cached.computeIfAbsent(name, any -> PageFile.of(type, ProvidersModule.render())));
     }
-    Optional<Path> override = folder.map(root -> root.resolve(name)).filter(Files::isRegularFile);
+    if (name.equals(BUILD_MODULE) && hasManual) {
+      byte[] module = "export const HAS_MANUAL = true;\n".getBytes(StandardCharsets.UTF_8);
+      return Optional.of(cached.computeIfAbsent(name, any -> PageFile.of(type, module)));
+    }
+    Optional<Path> override = findOverride(name);
     if (override.isPresent()) {
       return Optional.of(PageFile.of(type, Files.readAllBytes(override.get())));
     }
@@ -122,6 +161,10 @@ public final class PageFiles {
       }
       return Optional.of(file);
     }
+  }
+
+  private Optional<Path> findOverride(String name) {
+    return folder.map(root -> root.resolve(name)).filter(Files::isRegularFile);
   }
 
   private static void send(HttpServerRequest request, PageFile file) {

@@ -33,12 +33,18 @@ class PageFilesTest {
     page = Files.createDirectory(folder.resolve("page"));
     Files.writeString(page.resolve("index.html"), "<title>page</title>");
     Files.writeString(folder.resolve("outside.json"), "{}");
+    Files.writeString(
+        Files.createDirectory(page.resolve("manual")).resolve("index.html"), "Contents");
     vertx = Vertx.vertx();
     client = vertx.createHttpClient();
+    port = serve(new PageFiles(vertx, Optional.of(page)));
+  }
+
+  private static int serve(PageFiles files) {
     Router router = Router.router(vertx);
-    new PageFiles(vertx, Optional.of(page)).mount(router);
-    port =
-        join(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1")).actualPort();
+    files.mount(router);
+    return join(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1"))
+        .actualPort();
   }
 
   @AfterAll
@@ -88,6 +94,30 @@ class PageFilesTest {
   }
 
   @Test
+  void theManualIsServedWithThePolicyOfTheWebUi() {
+    WholeAnswer contents = get("/manual/", "Accept", "*/*");
+
+    assertThat(contents.body()).hasToString("Contents");
+    assertThat(contents.response().getHeader("Content-Security-Policy"))
+        .isEqualTo(get("/", "Accept", "text/html").response().getHeader("Content-Security-Policy"));
+    assertThat(get("/manual", "Accept", "*/*").response().getHeader("Location"))
+        .isEqualTo("/manual/");
+    assertThat(get("/page/model/build.js", "Accept", "*/*").body().toString())
+        .contains("HAS_MANUAL = true");
+  }
+
+  @Test
+  void aBuildWithoutTheManualSaysWhereItIsAndOffersNoLinks() {
+    int bare = serve(new PageFiles(vertx, Optional.empty(), false));
+    WholeAnswer missing = get(bare, "/manual/guide/runbooks.html", "Accept", "text/html");
+
+    assertThat(missing.code()).isEqualTo(404);
+    assertThat(missing.body().toString()).contains("docs/README.md", "deploy/manual/build");
+    assertThat(get(bare, "/page/model/build.js", "Accept", "*/*").body().toString())
+        .contains("HAS_MANUAL = false");
+  }
+
+  @Test
   void nothingOutsideThePageIsServed() {
     for (String path :
         List.of(
@@ -95,6 +125,9 @@ class PageFilesTest {
             "/page/%2e%2e/outside.json",
             "/page/..%2foutside.json",
             "/page/" + folder.resolve("outside.json"),
+            "/manual/../../outside.json",
+            "/manual/..%2f..%2foutside.json",
+            "/manual/missing.html",
             "/page/missing.js",
             "/page/",
             "/page")) {
@@ -105,6 +138,10 @@ class PageFilesTest {
   }
 
   private static WholeAnswer get(String path, String header, String value) {
+    return get(port, path, header, value);
+  }
+
+  private static WholeAnswer get(int port, String path, String header, String value) {
     RequestOptions options = new RequestOptions().setHost("127.0.0.1").setPort(port).setURI(path);
     return join(WholeAnswer.of(client, options.putHeader(header, value), null));
   }
