@@ -10,6 +10,7 @@ import io.clusterapi.model.core.ClusterTopology.MachineDeploymentTopology;
 import io.clusterapi.model.core.ClusterTopology.MachinePoolTopology;
 import io.clusterapi.model.core.WorkerKind;
 import io.clusterapi.model.schema.FieldError;
+import io.clusterapi.topology.extension.ClassVariables;
 import io.clusterapi.topology.extension.ExternalPatches;
 import io.clusterapi.topology.limit.Budget;
 import io.clusterapi.topology.variable.ObsoleteDefaults;
@@ -90,10 +91,11 @@ public final class TopologyPlanner {
       ExternalPatches external,
       UnaryOperator<UpgradeSteps> advance) {
     Cluster cluster = withDefaults(stored, spec);
-    UpgradeSteps upgrade =
-        advance.apply(
-            UpgradePlanner.plan(
-                cluster, spec, WorkersFacts.of(cluster, current), current, hooked, external));
+    UpgradeSteps next =
+        UpgradePlanner.plan(
+            cluster, spec, WorkersFacts.of(cluster, current), current, hooked, external);
+    checkRemainingSteps(cluster, spec, templates, current, external, next);
+    UpgradeSteps upgrade = advance.apply(next);
     List<TopologyPart> parts =
         parts(
             cluster,
@@ -119,6 +121,28 @@ public final class TopologyPlanner {
             || plans.stream().anyMatch(PartPlan::waits)
             || !upgrade.reason().isEmpty(),
         plans.stream().flatMap(plan -> plan.sources().stream()).toList());
+  }
+
+  /**
+   * Before an upgrade takes a step, applies the patches for each version that is still to come. A
+   * class that rejects one, for example because it has no image for it, thus stops the upgrade
+   * before it begins. Extensions are not asked about future steps.
+   */
+  private static void checkRemainingSteps(
+      Cluster cluster,
+      ClusterClassSpec spec,
+      Map<TemplateKey, ObjectNode> templates,
+      CurrentTopology current,
+      ExternalPatches external,
+      UpgradeSteps next) {
+    if (!next.startsStep() || !ClassVariables.findExternal(spec).isEmpty()) {
+      return;
+    }
+    for (UpgradeSteps step : next.remaining()) {
+      ClassTemplates patched =
+          new ClassTemplates(cluster, spec, templates, current.templates(), external);
+      planAll(parts(cluster, spec, patched, current, step));
+    }
   }
 
   /** Every part notes its questions to extensions, so that one call asks them all. */

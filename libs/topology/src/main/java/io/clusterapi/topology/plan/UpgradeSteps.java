@@ -2,8 +2,10 @@ package io.clusterapi.topology.plan;
 
 import io.clusterapi.topology.extension.HookCall;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The state of each part of a cluster in an upgrade, and the version that the part gets now. The
@@ -105,6 +107,41 @@ public record UpgradeSteps(
         reason,
         message,
         Optional.empty());
+  }
+
+  /** Whether the control plane, or workers on its behalf, take a new version with this plan. */
+  boolean startsStep() {
+    return controlPlane.state() == ControlPlaneState.STARTING_STEP
+        || controlPlane.state() == ControlPlaneState.WAITING_FOR_WORKERS_TO_START;
+  }
+
+  /** For each version that is still to come, a state in which only its recipients change. */
+  List<UpgradeSteps> remaining() {
+    return Stream.concat(plans.controlPlane().stream(), plans.workers().stream())
+        .distinct()
+        .map(this::takingOnly)
+        .toList();
+  }
+
+  private UpgradeSteps takingOnly(String version) {
+    Map<String, Step> taking = new LinkedHashMap<>();
+    workers.forEach(
+        (name, step) -> {
+          boolean takes =
+              step.state() == WorkersState.CREATION_DEFERRED
+                  ? plans.controlPlane().indexOf(version) == plans.controlPlane().size() - 1
+                  : step.state() != WorkersState.DEFERRED
+                      && plans.workers().contains(version)
+                      && UpgradeVersions.minor(step.version()) <= UpgradeVersions.minor(version);
+          taking.put(
+              name, new Step(takes ? WorkersState.STARTING_STEP : WorkersState.PENDING, version));
+        });
+    ControlPlaneState state =
+        plans.controlPlane().contains(version)
+            ? ControlPlaneState.STARTING_STEP
+            : ControlPlaneState.WAITING_FOR_WORKERS_TO_START;
+    return new UpgradeSteps(
+        new ControlPlaneStep(state, version), taking, plans, reason, message, Optional.empty());
   }
 
   /** The same steps in an upgrade that lasts at least until the hook has passed. */
