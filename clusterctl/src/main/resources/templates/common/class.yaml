@@ -89,6 +89,68 @@ spec:
       value: {}
 #end patches
 
+# The including template defines image-description and image-pattern.
+#begin images
+- name: images
+  required: false
+  schema:
+    openAPIV3Schema:
+      description: "@{image-description}"
+      type: object
+      maxProperties: 100
+      additionalProperties: {type: string, maxLength: 512, pattern: '@{image-pattern}'}
+      x-kubernetes-validations:
+      - rule: self.all(version, version.matches('^v1[.][0-9]+[.][0-9]+'))
+        message: each key must be a full Kubernetes version, such as @{kubernetes.default}
+#end images
+
+#begin custom-image
+#if CUSTOM_IMAGE_ID
+- name: images
+  value: {"${KUBERNETES_VERSION:=v1.35.3}": "${CUSTOM_IMAGE_ID:=}"}
+#endif
+#end custom-image
+
+#begin machine-selector
+- selector:
+    apiVersion: @{api}
+    kind: @{kind}MachineTemplate
+    matchResources: {controlPlane: true, machineDeploymentClass: {names: ["*"]}}
+#end machine-selector
+
+# During an upgrade, the control plane and each group of workers have their own version.
+#begin version
+{{ $version := coalesce .builtin.controlPlane.version .builtin.machineDeployment.version }}
+#end version
+
+#begin require-image
+{{ if not (hasKey $images $version) }}
+{{ fail (printf "images has no entry for Kubernetes %s, only for %s; add an image for that version" $version (keys $images | sortAlpha | join ", ")) }}
+{{ end }}
+#end require-image
+
+# For clouds whose templates always name an image. The including template defines image-field.
+#begin named-images
+- name: images
+  definitions:
+  #include common/class.yaml machine-selector
+    jsonPatches:
+    - op: add
+      path: /spec/template/spec/@{image-field}
+      valueFrom:
+        template: |
+          {{/* To set the images of all Clusters, write: dict "VERSION" "IMAGE" "VERSION" "IMAGE" */}}
+          {{ $ofClass := dict }}
+          {{ $images := default $ofClass .images }}
+          #include common/class.yaml version
+          {{ if $images }}
+          #include common/class.yaml require-image
+          {{ get $images $version | quote }}
+          {{ else }}
+          {{ regexReplaceAllLiteral `v1\.[0-9]+\.[0-9]+` .@{image-field} $version | quote }}
+          {{ end }}
+#end named-images
+
 #begin kubeadm
 ---
 apiVersion: bootstrap.cluster.x-k8s.io/v1beta2

@@ -3,11 +3,14 @@
 #define provider aws
 #define kind AWS
 #define api infrastructure.cluster.x-k8s.io/v1beta2
+#define image-description Your own AMI ID for each Kubernetes version. Other versions are rejected.
+#define image-pattern ^ami-[0-9a-z]+$
 #include common/class.yaml cluster
     - name: controlPlaneProfile
       value: "${AWS_CONTROL_PLANE_PROFILE:=control-plane.cluster-api-provider-aws.sigs.k8s.io}"
     - name: nodeProfile
       value: "${AWS_NODE_PROFILE:=nodes.cluster-api-provider-aws.sigs.k8s.io}"
+    #include common/class.yaml custom-image
 #include common/class.yaml class
   variables:
   #include @{topology} variables
@@ -25,8 +28,55 @@
         description: Instance profile of the workers.
         type: string
         default: nodes.cluster-api-provider-aws.sigs.k8s.io
+  #include common/class.yaml images
+  - name: imageLookupOrg
+    required: false
+    schema:
+      openAPIV3Schema:
+        description: AWS account in which your own images are looked up. Without it or images, Machines boot upstream's trial images.
+        type: string
+        pattern: '^([0-9]{12})?$'
+  - name: imageLookupFormat
+    required: false
+    schema:
+      openAPIV3Schema:
+        description: "Name pattern of the images in that account, such as nodes-v{{.K8sVersion}}-*. The newest match is used."
+        type: string
+        pattern: '^$|\.K8sVersion'
   patches:
   #include common/class.yaml patches
+  - name: imageLookupOrg
+    enabledIf: "{{ if and .imageLookupOrg (not .images) }}true{{ end }}"
+    definitions:
+    #include common/class.yaml machine-selector
+      jsonPatches:
+      - op: add
+        path: /spec/template/spec/imageLookupOrg
+        valueFrom: {variable: imageLookupOrg}
+  - name: imageLookupFormat
+    enabledIf: "{{ if and .imageLookupFormat (not .images) }}true{{ end }}"
+    definitions:
+    #include common/class.yaml machine-selector
+      jsonPatches:
+      - op: add
+        path: /spec/template/spec/imageLookupFormat
+        valueFrom:
+          template: |
+            {{ if not .imageLookupOrg }}{{ fail "imageLookupFormat requires imageLookupOrg; set it to the AWS account that owns the images" }}{{ end }}
+            {{ quote .imageLookupFormat }}
+  - name: images
+    enabledIf: "{{ if .images }}true{{ end }}"
+    definitions:
+    #include common/class.yaml machine-selector
+      jsonPatches:
+      - op: add
+        path: /spec/template/spec/ami
+        valueFrom:
+          template: |
+            {{ $images := .images }}
+            #include common/class.yaml version
+            #include common/class.yaml require-image
+            id: {{ get $images $version | quote }}
   - name: profiles
     definitions:
     - selector:

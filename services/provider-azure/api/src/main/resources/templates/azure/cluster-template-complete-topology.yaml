@@ -3,6 +3,8 @@
 #define provider azure
 #define kind Azure
 #define api infrastructure.cluster.x-k8s.io/v1beta1
+#define image-description Resource ID of your own image for each Kubernetes version. Other versions are rejected.
+#define image-pattern ^/subscriptions/.+
 #define machine-template {{ .builtin.controlPlane.machineTemplate.infrastructureRef.name }}
 #define default-size @{azure.size}
 #default AZURE_CONTROL_PLANE_MACHINE_TYPE @{azure.size}
@@ -10,6 +12,7 @@
 #include common/class.yaml cluster
     - name: controlPlaneIdentity
       value: "${AZURE_CONTROL_PLANE_IDENTITY}"
+    #include common/class.yaml custom-image
 ---
 #include @{complete} secret
 ---
@@ -24,8 +27,46 @@
         description: Resource ID of the managed identity that the add-ons use.
         type: string
         minLength: 1
+  #include common/class.yaml images
+  - name: galleryImage
+    required: false
+    schema:
+      openAPIV3Schema:
+        description: Resource ID of your own gallery image definition, whose latest version is used. The Kubernetes version in its name, such as v1.35.7, follows upgrades. Without it or images, Machines boot upstream's trial images.
+        type: string
+        pattern: '^(/subscriptions/[^/]+/resourceGroups/[^/]+/providers/Microsoft\.Compute/galleries/[^/]+/images/[^/]*v1\.[0-9]+\.[0-9]+[^/]*)?$'
   patches:
   #include common/class.yaml patches
+  - name: galleryImage
+    enabledIf: "{{ if and .galleryImage (not .images) }}true{{ end }}"
+    definitions:
+    #include common/class.yaml machine-selector
+      jsonPatches:
+      - op: add
+        path: /spec/template/spec/image
+        valueFrom:
+          template: |
+            {{ $id := splitList "/" .galleryImage }}
+            #include common/class.yaml version
+            computeGallery:
+              subscriptionID: {{ index $id 2 | quote }}
+              resourceGroup: {{ index $id 4 | quote }}
+              gallery: {{ index $id 8 | quote }}
+              name: {{ regexReplaceAllLiteral `v1\.[0-9]+\.[0-9]+` (index $id 10) $version | quote }}
+              version: latest
+  - name: images
+    enabledIf: "{{ if .images }}true{{ end }}"
+    definitions:
+    #include common/class.yaml machine-selector
+      jsonPatches:
+      - op: add
+        path: /spec/template/spec/image
+        valueFrom:
+          template: |
+            {{ $images := .images }}
+            #include common/class.yaml version
+            #include common/class.yaml require-image
+            id: {{ get $images $version | quote }}
   - name: addOnCredentials
     definitions:
     - selector:

@@ -3,6 +3,9 @@
 #define provider maas
 #define kind Maas
 #define api infrastructure.cluster.x-k8s.io/v1beta1
+#define image-description Image for each Kubernetes version. It overrides image, and other versions are rejected.
+#define image-pattern .
+#define image-field image
 #default NODE_STARTUP_TIMEOUT_SECONDS 3600
 #include common/class.yaml cluster
     #if MAAS_ZONES
@@ -19,8 +22,10 @@
         description: MAAS zones over which the machines are spread; empty for any zone.
         type: array
         items: {type: string}
+  #include common/class.yaml images
   patches:
   #include common/class.yaml patches
+  #include common/class.yaml named-images
   - name: zones
     enabledIf: "{{ if .zones }}true{{ end }}"
     definitions:

@@ -3,6 +3,9 @@
 #define provider vsphere
 #define kind VSphere
 #define api infrastructure.cluster.x-k8s.io/v1beta2
+#define image-description VM template for each Kubernetes version. It overrides template, and other versions are rejected.
+#define image-pattern .
+#define image-field template
 #default CILIUM_TUNNEL_PORT @{vsphere.cilium-port}
 #default KUBE_VIP_LONG_LEASE true
 #default BIND_ENDPOINT_PORT true
@@ -36,8 +39,10 @@
         type: object
         additionalProperties: {type: string}
         default: {}
+  #include common/class.yaml images
   patches:
   #include common/class.yaml patches
+  #include common/class.yaml named-images
   - name: zones
     definitions:
     - selector:
