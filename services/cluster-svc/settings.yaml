@@ -5,6 +5,7 @@ cluster-svc:
   capi.addons.helm-at-once: Maximum number of concurrent Helm processes. A single chart can use half of them, and a single namespace all but one.
   capi.addons.helm-mebibytes: Memory limit of a Helm process, in MiB. A process that exceeds it is stopped.
   capi.addons.helm-processor-time: CPU time limit of a Helm process. A process that exceeds it is stopped.
+  capi.kubernetes.end-of-life: Comma-separated [end-of-life dates](outdated.md#end-of-life-dates) that extend or override the built-in ones, such as `1.39=2028-06-28,eks/1.35=2027-03-27`.
   capi.preflight.api-quiet-period: How long an API that an upgrade removes must be unused before the [pre-flight check](../guide/upgrade-cluster.md#pre-flight) passes.
   capi.workload.ping-interval: How often cluster-svc sends an HTTP/2 PING to a workload cluster that has several API servers. It reconnects after 3 s without a response. `0` disables pings.
   capi.workload.probe-interval: How often cluster-svc probes the API server of a workload cluster, after connecting and after a failure. After five failures in a row the Cluster's `RemoteConnectionProbe` becomes false.

@@ -43,6 +43,11 @@ public class ClusterStatus {
   public ClusterLifecycle lifecycle;
 
   @JsonPropertyDescription(
+      "How old the cluster's version, Machines and images are. This field does not exist in"
+          + " upstream Cluster API.")
+  public ClusterFreshness freshness;
+
+  @JsonPropertyDescription(
       "Network settings that the workload cluster uses. This field does not exist in upstream"
           + " Cluster API.")
   public KubeadmSettings kubeadm;

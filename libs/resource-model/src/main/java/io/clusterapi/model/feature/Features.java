@@ -40,6 +40,9 @@ public record Features(List<Feature> all) {
   /** Release 0.7 would leave them as they are, and tools would trust them. */
   public static final Feature IMAGE_REPORTS = Feature.metadata(5, "the providers' image reports");
 
+  /** Release 0.7 would leave it as it is, and the safety report would trust it. */
+  public static final Feature FRESHNESS = Feature.metadata(5, "a Cluster's status.freshness");
+
   /** Release 0.4 runs an order that is held. */
   public static final Feature HELD_ORDERS = Feature.metadata(3, "the hold on imported orders");
 
@@ -77,6 +80,7 @@ public record Features(List<Feature> all) {
           HELD_ORDERS,
           PROGRESS,
           IMAGE_REPORTS,
+          FRESHNESS,
           Feature.field(3, "CredentialRotation", "spec.clusterUID"),
           CHANGE_CAUSES,
           Feature.values(3, "DeletionRequest", "spec.gracePeriod", DAYS),

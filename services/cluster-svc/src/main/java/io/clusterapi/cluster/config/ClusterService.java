@@ -7,6 +7,7 @@ import io.clusterapi.cluster.planning.addon.ReleasePlanner;
 import io.clusterapi.cluster.planning.check.WorkloadCheckController;
 import io.clusterapi.cluster.planning.cluster.ClusterController;
 import io.clusterapi.cluster.planning.cluster.DeletionRequestController;
+import io.clusterapi.cluster.planning.cluster.FreshnessStep;
 import io.clusterapi.cluster.planning.extension.ExtensionConfigController;
 import io.clusterapi.cluster.planning.preflight.UpgradeCheckController;
 import io.clusterapi.cluster.planning.resourceset.ResourceSetPlanner;
@@ -20,15 +21,30 @@ import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.Published;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.model.Owner;
+import io.clusterapi.model.pinned.EndOfLifeDates;
 import io.clusterapi.schemas.Topic;
 import io.clusterapi.schemas.Topics;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /** cluster-svc: Clusters and their classes, the links to workload clusters, add-ons. */
 @ApplicationScoped
 public class ClusterService implements ServiceDefinition {
+  private final EndOfLifeDates endOfLife;
+
+  public ClusterService() {
+    this(Optional.empty());
+  }
+
+  @Inject
+  public ClusterService(
+      @ConfigProperty(name = "capi.kubernetes.end-of-life") Optional<List<String>> endOfLife) {
+    this.endOfLife = new EndOfLifeDates(endOfLife.orElse(List.of()));
+  }
 
   @Override
   public String name() {
@@ -43,7 +59,7 @@ public class ClusterService implements ServiceDefinition {
   @Override
   public List<Controller<?>> controllers() {
     return List.of(
-        new ClusterController(),
+        new ClusterController(new FreshnessStep(endOfLife)),
         new ClusterClassController(),
         new UpgradeCheckController(),
         new ExtensionConfigController(),

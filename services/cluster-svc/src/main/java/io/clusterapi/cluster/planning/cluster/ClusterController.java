@@ -53,6 +53,12 @@ public final class ClusterController implements Controller<Cluster> {
   /** Name of the watch request for the link to the workload cluster. */
   public static final String WORKLOAD = "workload";
 
+  private final FreshnessStep freshness;
+
+  public ClusterController(FreshnessStep freshness) {
+    this.freshness = freshness;
+  }
+
   @Override
   public Class<Cluster> type() {
     return Cluster.class;
@@ -92,6 +98,7 @@ public final class ClusterController implements Controller<Cluster> {
       memory = TopologyStep.plan(cluster, snapshot, memory, plan);
     }
     ClusterSummary summary = ClusterSummary.of(cluster, snapshot);
+    freshness.plan(cluster, summary, paused, snapshot, plan);
     if (!deleting) {
       setFinalizer(cluster, true);
     }

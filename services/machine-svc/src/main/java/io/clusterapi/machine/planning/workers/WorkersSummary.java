@@ -117,7 +117,7 @@ public final class WorkersSummary implements ClusterPlanner {
             Meta.newBuilder(cluster.getMeta())
                 .setResourceVersion(0)
                 .setLabels(new HashMap<>())
-                .setAnnotations(new HashMap<>())
+                .setAnnotations(OldestMachine.annotate(snapshot))
                 .setFinalizers(List.of())
                 .setOwners(List.of())
                 .setGeneration(0)

@@ -10,6 +10,7 @@ import io.clusterapi.machine.planning.state.Labels;
 import io.clusterapi.machine.planning.state.Objects;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.core.ClusterFreshness;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachineSet;
@@ -417,6 +418,21 @@ class RolloutTest {
     assertThat(world.machines()).isEmpty();
     assertThat(summary().getRemainingWorkerCount()).isZero();
     assertThat(summary().getSeenStage()).isEqualTo(DeletionStage.WORKERS);
+  }
+
+  @Test
+  void theSummaryNamesTheOldestMachine() {
+    String first = world.cluster.put(World.standalone("z")).getMetadata().getCreationTimestamp();
+    world.cluster.advance(Duration.ofDays(1));
+    world.cluster.put(World.standalone("a"));
+    world.settle();
+    assertThat(summary().getMeta().getAnnotations())
+        .containsEntry(ClusterFreshness.OLDEST_MACHINE, first + " z");
+
+    world.cluster.delete(world.cluster.get(Machine.class, "z"));
+    world.settle();
+    assertThat(summary().getMeta().getAnnotations().get(ClusterFreshness.OLDEST_MACHINE))
+        .endsWith(" a");
   }
 
   @Test
