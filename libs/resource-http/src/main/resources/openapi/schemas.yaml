@@ -214,6 +214,12 @@ io.clusterapi:
                                checks: {additionalProperties: {properties: {verdict: string, text: string, object: string, time: time}}}}}]
       safeguards: [{properties: {kind: string, namespace: string, name: string, finding: SafetyFinding}}]
       unread: [{properties: {kind: string, namespace: string, message: string}}]
+      outdated:
+        description: Old versions, Machines and images. They do not affect the verdict. An urgency is Urgent, Due, Unknown or Current.
+        properties:
+          clusters: [{properties: {namespace: string, name: string, urgency: string, version: string,
+                                   checks: {additionalProperties: {properties: {urgency: string, text: string, object: string, time: time}}}}}]
+          findings: [{properties: {urgency: string, reason: string, message: string, next: string, clusters: [string]}}]
       planeBackup: {properties: {verdict: string, message: string, takenAt: time, ageSeconds: integer, location: string, missingClusters: [string], warnings: [string]}}
   BackupStatus:
     description: The management plane's scheduled backups. The phase is Disabled, Unread, Empty or Active.

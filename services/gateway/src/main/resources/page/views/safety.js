@@ -7,6 +7,7 @@ import { capitalized, clock, day, readable } from "../model/words.js";
 import { runbookLink } from "./manual.js";
 import { badge, blank, icon, since } from "./marks.js";
 import { clusterLink, setQuery } from "./navigation.js";
+import { outdatedCard } from "./outdated.js";
 import { redraw, remember } from "./redraw.js";
 
 const PATH = "/apis/plans.cluster.x-k8s.io/v1alpha1/safetyreports";
@@ -100,6 +101,7 @@ export class SafetyScreen {
       ${clusters.length === 0 ? nothing : html`<section class="card" aria-label="Clusters">
         <div class="cells head" aria-hidden="true">${["Cluster", "Verdict", ...Object.values(COLUMNS)].map((title) => html`<span>${title}</span>`)}</div>
         <ul class="judged">${clusters.slice(0, MOST_ROWS).map((cluster) => clusterRow(cluster, now))}</ul></section>${others(clusters)}`}
+      ${outdatedCard(report.outdated, text.trim().toLowerCase())}
       ${card("Safeguards that guard nothing", safeguards, (safeguard) => safeguardLine(safeguard, now))}
       ${card("Management plane", report.planeBackup ? [report.planeBackup] : [], backupLine)}`;
   }

@@ -2,6 +2,7 @@ package io.clusterapi.clusterctl.safety;
 
 import io.clusterapi.clusterctl.TextTable;
 import io.clusterapi.model.safety.BackupSafety;
+import io.clusterapi.model.safety.OutdatedReport;
 import io.clusterapi.model.safety.SafetyReport;
 import io.clusterapi.model.safety.SafetyReport.Check;
 import io.clusterapi.model.safety.SafetyReport.Finding;
@@ -9,12 +10,15 @@ import io.clusterapi.model.safety.SafetyReport.Row;
 import io.clusterapi.model.safety.Verdict;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A report as text of at most 100 columns. Only names and commands are never broken. Pure. */
 public final class SafetyText {
   private static final int WIDTH = 100;
   private static final int MOST_EXPLAINED = 20;
+  private static final int MOST_NAMED = 3;
   private static final String INDENT = " ".repeat(11);
 
   private final SafetyReport report;
@@ -33,6 +37,7 @@ public final class SafetyText {
     SafetyText text = new SafetyText(report, withNamespaces);
     text.addTable();
     text.addFindings(all ? Integer.MAX_VALUE : MOST_EXPLAINED);
+    text.addOutdated(all ? Integer.MAX_VALUE : MOST_EXPLAINED);
     text.addSafeguards();
     text.addPlaneBackup();
     text.addUnread();
@@ -40,7 +45,6 @@ public final class SafetyText {
     return text.lines;
   }
 
-  /** A name that leaves no room for its row stands on a line of its own. */
   private void addTable() {
     if (report.clusters().isEmpty()) {
       return;
@@ -55,12 +59,13 @@ public final class SafetyText {
                   Stream.of(Check.values()).map(check -> row.checks().get(check).text()))
               .toArray());
     }
+    addRows(table, report.clusters().stream().map(row -> name(row.namespace(), row.name())));
+  }
+
+  /** A name that leaves no room for its row stands on a line of its own. */
+  private void addRows(TextTable table, Stream<String> clusters) {
     List<String> cells = table.lines();
-    List<String> names =
-        Stream.concat(
-                Stream.of("CLUSTER"),
-                report.clusters().stream().map(row -> name(row.namespace(), row.name())))
-            .toList();
+    List<String> names = Stream.concat(Stream.of("CLUSTER"), clusters).toList();
     int room = WIDTH - 2 - cells.stream().mapToInt(String::length).max().orElseThrow();
     int width =
         names.stream().mapToInt(String::length).filter(length -> length <= room).max().orElse(1);
@@ -87,6 +92,52 @@ public final class SafetyText {
       lines.add("Add --all to see the findings of the other " + (notable.size() - most) + ".");
       lines.add("");
     }
+  }
+
+  private void addOutdated(int most) {
+    OutdatedReport outdated = report.outdated();
+    if (outdated.clusters().isEmpty()) {
+      return;
+    }
+    lines.add("Versions and images (they do not affect the verdict)");
+    List<OutdatedReport.Row> rows = outdated.clusters().stream().limit(most).toList();
+    TextTable table =
+        new TextTable("STATE", "VERSION", "END OF LIFE", "OLDEST MACHINE", "IMAGE AGE", "IMAGE");
+    for (OutdatedReport.Row row : rows) {
+      table.add(
+          Stream.concat(
+                  Stream.of(row.urgency().name(), Objects.toString(row.version(), "unknown")),
+                  Stream.of(OutdatedReport.Check.values())
+                      .map(check -> row.checks().get(check).text()))
+              .toArray());
+    }
+    addRows(table, rows.stream().map(row -> name(row.namespace(), row.name())));
+    for (OutdatedReport.Finding finding : outdated.findings().stream().limit(most).toList()) {
+      addWrapped(
+          "  %-9s".formatted(finding.urgency()),
+          listClusters(finding.clusters()) + ": " + finding.message(),
+          INDENT);
+      if (finding.next() != null) {
+        addCommand(finding.next());
+      }
+    }
+    if (!outdated.findings().isEmpty()) {
+      lines.add("");
+    }
+    if (outdated.clusters().size() > most || outdated.findings().size() > most) {
+      lines.add("Add --all to see the versions and images of all clusters.");
+      lines.add("");
+    }
+  }
+
+  private String listClusters(List<String> clusters) {
+    String first =
+        clusters.stream()
+            .limit(MOST_NAMED)
+            .map(cluster -> withNamespaces ? cluster : cluster.substring(cluster.indexOf('/') + 1))
+            .collect(Collectors.joining(", "));
+    int others = clusters.size() - MOST_NAMED;
+    return others > 0 ? first + " and " + others + " more" : first;
   }
 
   private void addSafeguards() {
@@ -118,10 +169,14 @@ public final class SafetyText {
     }
   }
 
-  /** A long command goes on after a backslash, so it can still be pasted. */
   private void addFinding(Finding finding) {
     addWrapped(lead(finding.verdict()), finding.message(), INDENT);
-    wrap(INDENT + "$ ", finding.next(), INDENT + "    ", " \\");
+    addCommand(finding.next());
+  }
+
+  /** A long command goes on after a backslash, so it can still be pasted. */
+  private void addCommand(String command) {
+    wrap(INDENT + "$ ", command, INDENT + "    ", " \\");
   }
 
   private static String lead(Verdict verdict) {

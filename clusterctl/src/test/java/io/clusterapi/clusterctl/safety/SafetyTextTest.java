@@ -2,6 +2,8 @@ package io.clusterapi.clusterctl.safety;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.model.safety.OutdatedReport;
+import io.clusterapi.model.safety.OutdatedReport.Urgency;
 import io.clusterapi.model.safety.SafetyReport;
 import io.clusterapi.model.safety.SafetyReport.Cell;
 import io.clusterapi.model.safety.SafetyReport.Check;
@@ -42,8 +44,47 @@ class SafetyTextTest {
     assertThat(SafetyText.of(report, false, true)).contains("Cluster c22");
   }
 
+  @Test
+  void theMostOutdatedClustersHaveARowAndShareTheirFinding() {
+    List<String> names = IntStream.range(0, 23).mapToObj(i -> "c" + i).toList();
+    OutdatedReport.Finding finding =
+        new OutdatedReport.Finding(
+            Urgency.Due,
+            "Reason",
+            "Many words. ".repeat(20),
+            COMMAND,
+            names.stream().map(name -> "retail/" + name).toList());
+    SafetyReport report =
+        report(
+            List.of(),
+            new OutdatedReport(
+                names.stream().map(SafetyTextTest::outdatedRow).toList(), List.of(finding)));
+
+    assertThat(SafetyText.of(report, false, false))
+        .allMatch(line -> line.length() <= 100)
+        .anyMatch(line -> line.matches("c19 +Due +unknown +endOfLife +machineAge +imageAge +image"))
+        .noneMatch(line -> line.startsWith("c20 "))
+        .anyMatch(line -> line.startsWith("  Due      c0, c1, c2 and 20 more: Many words."))
+        .contains("Add --all to see the versions and images of all clusters.");
+    assertThat(SafetyText.of(report, true, true)).anyMatch(line -> line.startsWith("retail/c22 "));
+  }
+
   private static SafetyReport report(List<Row> rows) {
-    return new SafetyReport(Verdict.Unsafe, "Summary.", Instant.EPOCH, rows, List.of(), List.of());
+    return report(rows, new OutdatedReport(List.of(), List.of()));
+  }
+
+  private static SafetyReport report(List<Row> rows, OutdatedReport outdated) {
+    return new SafetyReport(
+        Verdict.Unsafe, "Summary.", Instant.EPOCH, rows, List.of(), List.of(), outdated);
+  }
+
+  private static OutdatedReport.Row outdatedRow(String name) {
+    Map<OutdatedReport.Check, OutdatedReport.Cell> cells =
+        new EnumMap<>(OutdatedReport.Check.class);
+    for (OutdatedReport.Check check : OutdatedReport.Check.values()) {
+      cells.put(check, new OutdatedReport.Cell(Urgency.Due, check.name(), null, null));
+    }
+    return new OutdatedReport.Row("retail", name, Urgency.Due, null, cells);
   }
 
   private static Row row(String name) {

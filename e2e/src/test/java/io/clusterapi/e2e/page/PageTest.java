@@ -449,6 +449,7 @@ class PageTest {
     user.sees("[data-cluster='page/kiosk']", "Deletion scheduled");
     user.click("Safety");
     user.sees(".safety [data-cluster='page/kiosk']", "Unsafe", "no readable snapshot", "--cancel");
+    user.sees("[data-outdated='page/kiosk'] [data-check=version]", "v1.");
     user.capture("safety");
 
     Commands.clusterctl(stack.local().kubeconfig(), 0, "delete cluster kiosk -n page --cancel");

@@ -4,7 +4,9 @@ import static io.clusterapi.model.safety.ClusterGuards.condition;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.LabelSelectors;
+import io.clusterapi.model.Mapper;
 import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.core.ClusterFreshness;
 import io.clusterapi.model.operations.Progress;
 import io.clusterapi.model.operations.Protection;
 import io.clusterapi.model.rollout.ClusterRollout;
@@ -62,6 +64,7 @@ final class ClusterFacts {
   final boolean paused;
   final boolean isProtected;
   final Optional<ClusterRollout> heldChange;
+  final ClusterFreshness freshness;
 
   ControlPlane controlPlane;
   Snapshot snapshot;
@@ -92,6 +95,8 @@ final class ClusterFacts {
         cluster.at("/spec/paused").asBoolean()
             || condition(cluster, "Paused").path("status").asText().equals(Conditions.TRUE);
     isProtected = Protection.isOn(cluster);
+    JsonNode reported = cluster.at("/status/freshness");
+    freshness = reported.isObject() ? Mapper.value(reported, ClusterFreshness.class) : null;
     heldChange =
         Optional.ofNullable(
                 cluster.at("/metadata/annotations").path(RolloutAnnotations.STATE).textValue())

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  * @param clusters the worst first
  * @param safeguards those that guard nothing, the worst first
  * @param unread the lists that could not be read
+ * @param outdated never affects the verdict
  * @param planeBackup null if the reader may not see it
  */
 public record SafetyReport(
@@ -24,6 +25,7 @@ public record SafetyReport(
     List<Row> clusters,
     List<Idle> safeguards,
     List<Unread> unread,
+    OutdatedReport outdated,
     BackupSafety planeBackup) {
 
   public SafetyReport(
@@ -32,8 +34,9 @@ public record SafetyReport(
       Instant checkedAt,
       List<Row> clusters,
       List<Idle> safeguards,
-      List<Unread> unread) {
-    this(verdict, summary, checkedAt, clusters, safeguards, unread, null);
+      List<Unread> unread,
+      OutdatedReport outdated) {
+    this(verdict, summary, checkedAt, clusters, safeguards, unread, outdated, null);
   }
 
   /**
@@ -51,6 +54,7 @@ public record SafetyReport(
         clusters,
         safeguards,
         unread,
+        outdated,
         backup);
   }
 

@@ -253,8 +253,15 @@ public final class SafetySurvey {
                     idle.stream().map(one -> one.finding().verdict()),
                     Stream.of(rows.isEmpty() || !gaps.isEmpty() ? Verdict.Unknown : Verdict.Safe))
                 .flatMap(part -> part));
+    OutdatedReport outdated =
+        OutdatedJudge.judge(
+            clusters.values().stream().flatMap(namespace -> namespace.values().stream()), now);
+    int missing = Math.toIntExact(outdated.countMissingImages());
+    String summary =
+        summarize(rows)
+            + (missing == 0 ? "" : " An image is missing for " + count(missing, "cluster") + ".");
     return new SafetyReport(
-        verdict, summarize(rows), now, rows, List.copyOf(idle), List.copyOf(unread));
+        verdict, summary, now, rows, List.copyOf(idle), List.copyOf(unread), outdated);
   }
 
   private ClusterJudge.Surroundings surroundingsOf(
