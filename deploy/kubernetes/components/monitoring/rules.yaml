@@ -289,6 +289,47 @@ spec:
         summary: "The rollout of RolloutPolicy {{ $labels.policy_namespace }}/{{ $labels.policy_name }} has stalled and needs manual intervention."
         description: "Run 'clusterctl rollout status -n {{ $labels.policy_namespace }}' to see what blocks it."
         runbook: "docs/guide/runbooks.md#capirolloutstalled"
+    - alert: CapiImageMissing
+      # Keeps the last known value while cluster-svc restarts.
+      expr: max by (cluster_namespace, cluster_name) (last_over_time(capi_cluster_image_missing[10m])) == 1
+      for: 15m
+      labels: {severity: critical}
+      annotations:
+        summary: "Cluster {{ $labels.cluster_namespace }}/{{ $labels.cluster_name }} cannot create Machines, because their image does not exist."
+        description: "Run 'clusterctl get safety -n {{ $labels.cluster_namespace }}' to see which image is missing."
+        runbook: "docs/guide/runbooks.md#capiimagemissing"
+    - alert: CapiKubernetesEndOfLife
+      expr: count by (version) (capi_cluster_end_of_life_timestamp_seconds - time() < 60 * 24 * 3600)
+      for: 1h
+      labels: {severity: warning}
+      annotations:
+        summary: "Kubernetes {{ $labels.version }} is within 60 days of its end of life, or past it. Clusters that run it: {{ $value }}."
+        description: "Run 'clusterctl get safety -A' to list the clusters."
+        runbook: "docs/guide/runbooks.md#capikubernetesendoflife"
+    - alert: CapiNodesOld
+      expr: |-
+        count by (cluster_namespace) (
+          time() - capi_cluster_oldest_machine_timestamp_seconds > 90 * 24 * 3600
+          or time() - capi_cluster_oldest_image_timestamp_seconds > 90 * 24 * 3600)
+      for: 1h
+      labels: {severity: warning}
+      annotations:
+        summary: "Clusters in namespace {{ $labels.cluster_namespace }} with a Machine or an image that is over 90 days old: {{ $value }}."
+        description: "Run 'clusterctl get safety -n {{ $labels.cluster_namespace }}' to list the clusters."
+        runbook: "docs/guide/runbooks.md#capinodesold"
+    - alert: CapiFreshnessUnknown
+      # Only NaN differs from itself.
+      expr: |-
+        count by (cluster_namespace) (
+          capi_cluster_image_missing != capi_cluster_image_missing
+          or on (cluster_namespace, cluster_name)
+          capi_cluster_end_of_life_timestamp_seconds{version!="unknown"} != capi_cluster_end_of_life_timestamp_seconds)
+      for: 6h
+      labels: {severity: warning}
+      annotations:
+        summary: "Clusters in namespace {{ $labels.cluster_namespace }} whose end of life is unknown, or whose images cannot be checked: {{ $value }}."
+        description: "Run 'clusterctl get safety -n {{ $labels.cluster_namespace }}' to see what is unknown."
+        runbook: "docs/guide/runbooks.md#capifreshnessunknown"
     - alert: CapiRecordsSkipped
       expr: increase(capi_relay_skipped_total[10m]) > 0 or (capi_relay_skipped_total > 0 and on (job, instance) process_uptime_seconds < 600)
       for: 0m

@@ -320,6 +320,49 @@ CapiRolloutStalled:
     capi_rollout_stalled{policy_name="fleet"}: 1x16 0+0x5
   fires: {14m: [], 15m: [{policy_name: fleet}], 18m: []}
 
+CapiImageMissing:
+- case: one image is deleted and then replaced, one exists, and one is unknown
+  series:
+    capi_cluster_image_missing{cluster_name="shop"}: 0+0x4 1x20 0+0x5
+    capi_cluster_image_missing{cluster_name="fine"}: 0+0x31
+    capi_cluster_image_missing{cluster_name="denied"}: NaN+0x31
+  fires: {19m: [], 20m: [{cluster_name: shop}], 27m: []}
+- case: cluster-svc restarts
+  series:
+    capi_cluster_image_missing{cluster_name="shop"}: 1x16 stale _x4 1x5
+  fires: {19m: [{cluster_name: shop}], 24m: [{cluster_name: shop}]}
+
+CapiKubernetesEndOfLife:
+- case: two clusters are past it, one is 59 days before it, one 61 days, and one has no date
+  series:
+    capi_cluster_end_of_life_timestamp_seconds{cluster_name="a", version="1.33"}: 0+0x65
+    capi_cluster_end_of_life_timestamp_seconds{cluster_name="b", version="1.33"}: 0+0x65
+    capi_cluster_end_of_life_timestamp_seconds{cluster_name="c", version="1.34"}: 5097600x65
+    capi_cluster_end_of_life_timestamp_seconds{cluster_name="d", version="1.35"}: 5270400x65
+    capi_cluster_end_of_life_timestamp_seconds{cluster_name="e", version="1.50"}: NaN+0x65
+  fires: {59m: [], 61m: [{version: "1.33"}, {version: "1.34"}]}
+
+CapiNodesOld:
+- case: a Machine of 91 days, a new Machine with an image of 91 days, and both at 89 days
+  series:
+    capi_cluster_oldest_machine_timestamp_seconds{cluster_namespace="machine"}: -7862400x65
+    capi_cluster_oldest_image_timestamp_seconds{cluster_namespace="machine"}: NaN+0x65
+    capi_cluster_oldest_machine_timestamp_seconds{cluster_namespace="image"}: 0+0x65
+    capi_cluster_oldest_image_timestamp_seconds{cluster_namespace="image"}: -7862400x65
+    capi_cluster_oldest_machine_timestamp_seconds{cluster_namespace="young"}: -7689600x65
+    capi_cluster_oldest_image_timestamp_seconds{cluster_namespace="young"}: -7689600x65
+  fires: {59m: [], 61m: [{cluster_namespace: machine}, {cluster_namespace: image}]}
+
+CapiFreshnessUnknown:
+- case: a denied read, a version without a date, a cluster without a version yet, and a known one
+  series:
+    capi_cluster_image_missing{cluster_namespace="denied"}: NaN+0x365
+    capi_cluster_end_of_life_timestamp_seconds{cluster_namespace="newest", version="1.50"}: NaN+0x365
+    capi_cluster_end_of_life_timestamp_seconds{cluster_namespace="empty", version="unknown"}: NaN+0x365
+    capi_cluster_image_missing{cluster_namespace="known"}: 0+0x365
+    capi_cluster_end_of_life_timestamp_seconds{cluster_namespace="known", version="1.35"}: 9x365
+  fires: {359m: [], 361m: [{cluster_namespace: denied}, {cluster_namespace: newest}]}
+
 CapiRecordsSkipped:
 - case: the first count, and ten minutes later
   series:
