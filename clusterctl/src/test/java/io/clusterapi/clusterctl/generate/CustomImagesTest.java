@@ -120,6 +120,22 @@ class CustomImagesTest {
     assertThat(plannedImages()).containsExactly("january", "january");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"aws", "azure", "vsphere", "maas"})
+  void aClusterWithoutTheVariablesKeepsItsMachines(String cloud) {
+    generate(cloud);
+    // On vSphere and MAAS, the image's name then has another version than the Cluster.
+    topology().put("version", BETWEEN);
+    List<JsonNode> withImagePatches = plannedMachines();
+    ArrayNode patches = file.get(1).withArray("/spec/patches");
+    int all = patches.size();
+    patches.removeIf(
+        patch -> patch.path("name").asText().matches("images|imageLookup.*|gallery.*"));
+
+    assertThat(patches.size()).isLessThan(all);
+    assertThat(plannedMachines()).hasSize(2).isEqualTo(withImagePatches);
+  }
+
   @Test
   void mistakesInTheVariablesAreRejected() {
     generate("aws");
