@@ -1271,6 +1271,48 @@ spec:
                   x-kubernetes-list-map-keys:
                     - name
                   x-kubernetes-list-type: map
+                freshness:
+                  description: "How old the cluster's version, Machines and images are. This field does not exist in upstream Cluster API."
+                  properties:
+                    endOfLife:
+                      description: When the support of that version ends. Absent if it is unknown.
+                      format: date-time
+                      type: string
+                    imageMessage:
+                      description: "Why an image is missing or unknown, and what to do."
+                      type: string
+                    imagesExist:
+                      description: Whether the images exist that new Machines would boot. Absent if it is unknown.
+                      type: boolean
+                    oldestImage:
+                      description: The oldest image in use. Absent unless all their ages are known.
+                      properties:
+                        createdAt:
+                          description: When it was created.
+                          format: date-time
+                          type: string
+                        name:
+                          description: Name of the Machine or image.
+                          type: string
+                      type: object
+                    oldestMachine:
+                      description: "The Machine that was created first, to within an hour."
+                      properties:
+                        createdAt:
+                          description: When it was created.
+                          format: date-time
+                          type: string
+                        name:
+                          description: Name of the Machine or image.
+                          type: string
+                      type: object
+                    service:
+                      description: The managed service whose support calendar applies. Absent for Kubernetes' own calendar.
+                      type: string
+                    version:
+                      description: Lowest Kubernetes version of the control plane and the workers.
+                      type: string
+                  type: object
                 initialization:
                   description: "Initial provisioning milestones; once true, they stay true."
                   minProperties: 1
