@@ -85,6 +85,7 @@ public final class Bench implements Runnable {
         new RecoveryBenchmark(),
         new ReplicasBenchmark(),
         new IdleBenchmark(),
+        new PatchingBenchmark(),
         new HeapBenchmark(),
         new CompareBenchmark(),
         new CompilerBenchmark(),

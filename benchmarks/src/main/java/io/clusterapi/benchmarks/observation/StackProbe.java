@@ -2,6 +2,7 @@ package io.clusterapi.benchmarks.observation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.benchmarks.stack.BenchStack;
 import io.clusterapi.local.Component;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -78,12 +80,35 @@ public final class StackProbe implements AutoCloseable {
 
   /** The number of Clusters that are available. A list of 10,000 would fill this JVM's heap. */
   public int countAvailable() throws SQLException {
-    return (int)
-        number(
-            """
-            select count(*) from cluster_svc.resource where kind = 'Cluster.cluster.x-k8s.io'
-            and object::jsonb @> '{"status": {"conditions": [{"type": "Available", "status": "True"}]}}'
-            """);
+    return countWithCondition("Available", "True");
+  }
+
+  /** The number of Clusters whose condition has this status. */
+  public int countWithCondition(String type, String status) throws SQLException {
+    ObjectNode pattern = JSON.createObjectNode();
+    pattern.withArray("/status/conditions").addObject().put("type", type).put("status", status);
+    return countClusters("object::jsonb @> ?::jsonb", pattern.toString());
+  }
+
+  /** The number of Clusters with an annotation that contains this text. */
+  public int countAnnotatedClusters(String key, String text) throws SQLException {
+    return countClusters(
+        "strpos(object::jsonb -> 'metadata' -> 'annotations' ->> ?, ?) > 0", key, text);
+  }
+
+  private int countClusters(String condition, String... values) throws SQLException {
+    try (PreparedStatement query =
+        database.prepareStatement(
+            "select count(*) from cluster_svc.resource where kind = 'Cluster.cluster.x-k8s.io' and "
+                + condition)) {
+      for (int i = 0; i < values.length; i++) {
+        query.setString(i + 1, values[i]);
+      }
+      try (ResultSet row = query.executeQuery()) {
+        row.next();
+        return row.getInt(1);
+      }
+    }
   }
 
   /** The locks that the services hold in the database, each with the session that holds it. */
