@@ -18,6 +18,7 @@ import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Schemas;
+import io.clusterapi.model.check.Clearance;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClass;
 import io.clusterapi.model.core.ClusterClassSpec;
@@ -208,7 +209,9 @@ class ApplyTopology implements OperationHandler {
             plan -> {
               Optional<ClusterRollout> state =
                   ClusterRollout.of(cluster.getMetadata().getAnnotations());
-              boolean held = TopologyHold.isControlPlaneHeld(before);
+              boolean held =
+                  TopologyHold.isControlPlaneHeld(before)
+                      || state.filter(Clearance::isHolding).isPresent();
               if (state.isEmpty() && !held) {
                 return Uni.createFrom().item(new Decision(plan, after -> null));
               }
