@@ -3,14 +3,24 @@ package io.clusterapi.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.ApiClient;
+import io.clusterapi.e2e.stack.CheckedWorkload;
+import io.clusterapi.e2e.stack.ClassCluster;
 import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.local.cluster.Bundle;
 import io.clusterapi.local.cluster.ClusterProgress;
+import io.clusterapi.model.rollout.ClusterRollout;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** An EKS cluster with IPv6, a node group and a Fargate profile shrinks and goes. */
 @Simulated
@@ -72,13 +82,15 @@ class NodeGroupTest {
   private final Stack stack;
   private final TestCluster cluster;
 
+  @TempDir Path folder;
+
   NodeGroupTest(Stack stack) {
     this.stack = stack;
     this.cluster = new TestCluster(stack, NAME, NAME);
   }
 
   @Test
-  void itShrinksAndLeavesNothing() throws InterruptedException {
+  void itShrinksAndLeavesNothing() throws Exception {
     Bundle bundle = Bundle.read(MANIFEST, variable -> Optional.empty());
     bundle.apply(stack.api(), line -> {});
     try {
@@ -89,6 +101,8 @@ class NodeGroupTest {
       assertThat(stack.ledger().live(NAME).toString())
           .contains("eks-node-group", "eks-fargate-profile", "egress-only-internet-gateway");
 
+      holdAnUpdateWithAWorkloadCheck();
+
       cluster.scale(TestCluster.CORE, "MachinePool", NAME, 1);
       awaitWorkers(1);
     } finally {
@@ -97,6 +111,37 @@ class NodeGroupTest {
     }
     assertThat(profile()).isEmpty();
     assertThat(stack.ledger().live(NAME)).isEmpty();
+  }
+
+  /** The check holds the start of the update. EKS then finishes it, although the check fails. */
+  private void holdAnUpdateWithAWorkloadCheck() throws Exception {
+    List<String> old = machineNames();
+    stack.api().apply(CheckedWorkload.check(NAME));
+    LockSupport.parkNanos(Duration.ofSeconds(5).toNanos());
+    stack
+        .api()
+        .patch(
+            TestCluster.AWS,
+            "AWSManagedMachinePool",
+            NAME,
+            NAME,
+            ClassCluster.yaml("spec: {awsLaunchTemplate: {instanceType: m5.xlarge}}"));
+    cluster.await("a hold", () -> HeldClustersCase.isHeld(cluster, "WorkloadCheck"));
+    LockSupport.parkNanos(Duration.ofMinutes(2).toNanos());
+    assertThat(machineNames()).isEqualTo(old);
+
+    ApiClient workload =
+        ApiClient.of(Files.writeString(folder.resolve(NAME), cluster.kubeconfig()));
+    CheckedWorkload.apply(workload, true);
+    cluster.await("a new node", () -> !old.containsAll(machineNames()));
+    CheckedWorkload.apply(workload, false);
+    cluster.await("no old node", () -> machineNames().stream().noneMatch(old::contains));
+    CheckedWorkload.apply(workload, true);
+    cluster.await("no change", () -> ClusterRollout.IDLE.equals(HeldClustersCase.state(cluster)));
+  }
+
+  private List<String> machineNames() {
+    return cluster.machines().stream().map(HeldClustersCase::name).toList();
   }
 
   private Optional<ObjectNode> profile() {
