@@ -201,7 +201,9 @@ final class StageImages {
               .orElseThrow()
               .plus(Collections.max(List.of(StageProof.GATHER, Rollouts.soak(stage.spec()))));
       if (!round.hasCome(end)) {
-        if (running.get().equals(target) && (soakEnd == null || soakEnd.isBefore(end))) {
+        // The opt-in changes no Machine, and so does not leave the policy unready for a soak time.
+        boolean changed = users.stream().anyMatch(user -> of(user).rolledOut());
+        if (changed && running.get().equals(target) && (soakEnd == null || soakEnd.isBefore(end))) {
           soakEnd = end;
         }
         return Optional.of(end);

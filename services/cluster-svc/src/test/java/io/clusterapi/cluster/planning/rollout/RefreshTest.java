@@ -69,7 +69,6 @@ class RefreshTest {
   @Test
   void aNewImageReachesAStageAfterTheSoakAndRepairsKeepThePin() {
     pin(1, "a1", "b1", "c1");
-    assertThat(replaced()).as("the opt-in replaces nothing").isEmpty();
 
     fleet.publish("i2");
     fleet.pass(HOUR.minusSeconds(1));
@@ -81,6 +80,17 @@ class RefreshTest {
     fleet.pass(HOUR);
     assertAllRun("i2");
     assertThat(fleet.progress().isReady()).isTrue();
+  }
+
+  @Test
+  void theOptInReplacesNothingAndLeavesThePolicyReady() {
+    begin(1, "a1", "b1");
+    edit(RefreshTest::pin);
+    edit(spec -> spec.maxMachineAge = "30d");
+    assertThat(fleet.progress().isReady()).isTrue();
+    fleet.pass(DAY);
+    assertThat(replaced()).isEmpty();
+    assertThat(workers("b1").findPin()).contains("i1");
   }
 
   @Test
