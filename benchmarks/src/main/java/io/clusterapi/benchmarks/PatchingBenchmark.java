@@ -1,7 +1,7 @@
 package io.clusterapi.benchmarks;
 
-import io.clusterapi.benchmarks.clusters.PatchedFleet;
 import io.clusterapi.benchmarks.copies.Copies;
+import io.clusterapi.benchmarks.copies.PatchedFleet;
 import io.clusterapi.benchmarks.observation.StackProbe;
 import io.clusterapi.benchmarks.report.Result;
 import io.clusterapi.benchmarks.report.Samples;

@@ -1,7 +1,7 @@
-package io.clusterapi.benchmarks.clusters;
+package io.clusterapi.benchmarks.copies;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.benchmarks.copies.Copies;
+import io.clusterapi.benchmarks.clusters.Fleet;
 import io.clusterapi.benchmarks.observation.StackProbe;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
