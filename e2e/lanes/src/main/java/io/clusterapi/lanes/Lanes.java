@@ -112,7 +112,7 @@ public final class Lanes {
     List<TestClass> leftOut =
         new ArrayList<>(plan.classes().stream().filter(Plan::rotates).toList());
     leftOut.removeIf(test -> ci.added().contains(test) || plan.turnsSinceShare(test, turn) == 0);
-    System.out.println("This run leaves out 56 pairs, and the tests below. .ci/all runs them.");
+    System.out.println("This run leaves out most pairs, and the tests below. .ci/all runs them.");
     printClasses("Classes of other shares", leftOut);
     printClasses("Classes with the tag long", select(test -> test.has("long")));
     warnings.forEach(System.out::println);

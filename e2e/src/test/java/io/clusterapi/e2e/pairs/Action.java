@@ -12,7 +12,8 @@ enum Action {
   MOVE(0, (site, name) -> new MoveErrand(site)),
   RESTORE_PLANE(0, PlaneErrand::new),
   DELETE(1, (site, name) -> ClusterErrands.delete(site)),
-  AGE(1, (site, name) -> new AgeErrand(site));
+  AGE(1, (site, name) -> new AgeErrand(site)),
+  FAIL_CHECK(0, (site, name) -> new CheckErrand(site));
 
   /** How often it may end each Machine. A restore may make a rotation repeat its phase. */
   final int rounds;

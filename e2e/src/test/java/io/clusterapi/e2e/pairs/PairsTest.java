@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("simulated")
 class PairsTest {
   private static final List<Action> ALL = List.of(Action.values());
+  private static final int SHARES = 8;
   private static final String ONLY = System.getProperty("capi.simulation.only", ".*");
 
   static Stream<Arguments> stories() {
@@ -46,10 +47,10 @@ class PairsTest {
     return new SplittableRandom(seed).ints(3, 0, ALL.size()).mapToObj(ALL::get).toList();
   }
 
-  /** In a share, each action comes once first and once second. Eight shares have all pairs. */
+  /** In a share, each action comes first and second at least once. Eight shares have all pairs. */
   private static boolean isInShare(List<Action> pair) {
     int own = pair.get(0).ordinal() + pair.get(1).ordinal();
-    return (Integer.getInteger("capi.simulation.share", own) - own) % ALL.size() == 0;
+    return (Integer.getInteger("capi.simulation.share", own) - own) % SHARES == 0;
   }
 
   @ParameterizedTest(name = "{0}, seed {1}")

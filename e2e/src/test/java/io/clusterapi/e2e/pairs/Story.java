@@ -15,6 +15,7 @@ import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.e2e.stack.Invariants;
 import io.clusterapi.local.Component;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.check.Clearance;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.rollout.ClusterRollout;
 import io.fabric8.kubernetes.client.Config;
@@ -178,7 +179,7 @@ final class Story {
                 cluster ->
                     ClusterRollout.of(
                         Mapper.fromTree(cluster, Cluster.class).getMetadata().getAnnotations()))
-            .filter(state -> state.waiting() != null)
+            .filter(state -> state.waiting() != null && !Clearance.isHolding(state))
             .filter(state -> !upgradeHeld || state.change().version().isEmpty());
     // Two held upgrades add up to a skipped version. The pre-flight names the way around.
     if (waiting

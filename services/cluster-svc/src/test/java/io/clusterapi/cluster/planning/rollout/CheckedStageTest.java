@@ -11,6 +11,7 @@ import io.clusterapi.model.operations.WorkloadCheck;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -47,6 +48,19 @@ class CheckedStageTest {
     assertThat(fleet.touched()).containsExactly("a1");
     fleet.pass(Duration.ofSeconds(1));
     assertThat(fleet.running("v2")).containsExactly("a1", "b1");
+  }
+
+  @Test
+  void theNextChangeGetsItsPermitWhileTheCheckFails() {
+    canary.put(check);
+    observe(List.of());
+    fleet.want(FleetWorld.BAD);
+    observe(List.of(new Finding(rules.get(0), true, "Pod a/b")));
+
+    fleet.want("v3");
+
+    assertThat(fleet.members.get("a1").runs).isEqualTo("v3");
+    assertThat(fleet.touched()).containsExactly("a1");
   }
 
   private void observe(List<Finding> findings) {
