@@ -178,7 +178,7 @@ final class ForeignChecks {
       ObjectId id = ObjectId.of(object);
       if (!defined.contains(id.kind()) && !ForeignProviders.isOfGateway(id) && !host.serves(id)) {
         throw Text.failure(
-            "%s needs the kind %s of %s, which the cluster lacks."
+            "%s needs the kind %s (%s), but the host cluster has no CRD for it."
                 .formatted(provider.title(), id.kind(), id.apiVersion()),
             "Install the program that defines this kind first.");
       }

@@ -43,7 +43,8 @@ record CloudInventory(List<String> searched, List<String> resources, List<String
         searched,
         passed(findings, Subjects.RESOURCE),
         searched.isEmpty() && gaps.isEmpty()
-            ? List.of("The management plane cannot search the cloud. Upgrade it to 0.7 or later")
+            ? List.of(
+                "This management plane cannot search for leftover cloud resources. That needs release 0.7 or later")
             : gaps);
   }
 

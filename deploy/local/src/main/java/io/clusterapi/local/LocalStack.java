@@ -161,7 +161,7 @@ public final class LocalStack implements AutoCloseable {
     Map<Component, ProcessRecord> earlier = new StackRecords(options.state()).running();
     if (!earlier.isEmpty()) {
       throw new StartException(
-          "An earlier stack is still running here: %s. Stop it first: ./capi down"
+          "Processes of a previous ./capi up are still running here: %s. Stop them first: ./capi down"
               .formatted(
                   earlier.entrySet().stream()
                       .map(

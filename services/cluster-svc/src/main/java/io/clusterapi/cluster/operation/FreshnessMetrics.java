@@ -78,7 +78,7 @@ class FreshnessMetrics implements WatchRequestListener {
     List<Gauge.Builder<?>> gauges = new ArrayList<>();
     gauges.add(
         Gauge.builder("capi.cluster.end.of.life.timestamp.seconds", values::endOfLife)
-            .description("When the support of the cluster's lowest Kubernetes version ends")
+            .description("End-of-life date of the lowest Kubernetes version that the cluster runs")
             .tag("version", values.version()));
     gauges.add(
         Gauge.builder("capi.cluster.oldest.machine.timestamp.seconds", values::machine)

@@ -116,7 +116,7 @@ public final class AzureRights {
                 ? question.passed(
                     "The roles let the identity administer the cluster's Kubernetes API")
                 : question.failed(
-                    "Without local accounts the identity needs the data action %s, which no role allows"
+                    "Local accounts are disabled, so the cluster's Azure identity needs the data action %s. None of its roles allows that"
                         .formatted(Complaints.list(actions))));
   }
 

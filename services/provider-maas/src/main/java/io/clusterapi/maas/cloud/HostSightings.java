@@ -117,7 +117,7 @@ final class HostSightings {
         Map.of(),
         false,
         null,
-        "Machine %s was released, but not by this provider; its state is %s"
+        "MAAS machine %s was released, but not by this provider; its state is %s"
             .formatted(part.id(), attributes.getOrDefault("state", "unknown")));
   }
 }

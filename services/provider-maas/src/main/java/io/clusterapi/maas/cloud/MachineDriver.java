@@ -121,7 +121,7 @@ final class MachineDriver extends DescribedDriver {
     return MaasFailures.exception(
         Category.NOT_FOUND,
         "",
-        "Machine %s was released, but not by this provider, or it belongs to another MAAS user"
+        "MAAS machine %s was released, but not by this provider, or it belongs to another MAAS user"
             .formatted(id));
   }
 

@@ -99,8 +99,8 @@ record SessionRenewer(
     if (tokens.idToken().isEmpty()) {
       if (!WARNED_OF_MISSING_ID_TOKEN.getAndSet(true)) {
         LOG.warnf(
-            "%s renews sessions without an ID token, so they keep the groups of their sign-in for"
-                + " capi.page.session-life",
+            "The issuer %s sends no ID token when it renews a session. A user's groups are therefore"
+                + " not updated until the session ends (see capi.page.session-life)",
             renewal.issuer());
       }
       Instant limit = Instant.ofEpochMilli(renewal.startedAt()).plus(unrenewedLife);

@@ -132,7 +132,7 @@ public final class CloneSpec {
       if (wanted * KIB_PER_GIB < present) {
         throw VSphereFailures.exception(
             Category.INVALID,
-            "%s is %d, but a clone's disk cannot be smaller than its source: ask for at least %d in a new template"
+            "%s is %d, but a clone's disk cannot be smaller than its source: set at least %d in a new VSphereMachineTemplate"
                 .formatted(
                     i == 0 ? "spec.diskGiB" : "spec.additionalDisksGiB[%d]".formatted(i - 1),
                     wanted,
