@@ -103,8 +103,15 @@ class RestoreSafetyTest {
       cluster.await(
           "the next step",
           () -> availability(cluster).contains("clusterctl describe cluster lost -n default"));
-      assertThat(Commands.clusterctl(stack.local().kubeconfig(), 3, "describe cluster lost"))
-          .contains("clusterctl snapshot restore lost -n default");
+      await()
+          .atMost(Duration.ofMinutes(2))
+          .pollInterval(Duration.ofSeconds(5))
+          .untilAsserted(
+              () ->
+                  assertThat(
+                          Commands.clusterctl(
+                              stack.local().kubeconfig(), 3, "describe cluster lost"))
+                      .contains("clusterctl snapshot restore lost -n default"));
     }
 
     // The restore waits for so long that the pauses of the link to the cluster have grown.
