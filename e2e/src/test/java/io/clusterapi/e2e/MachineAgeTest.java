@@ -105,7 +105,7 @@ class MachineAgeTest extends HeldClustersCase {
     List<String> workers = plain.workerMachines().stream().map(HeldClustersCase::name).toList();
     List<String> held = names(shop);
 
-    pass(16);
+    jump(16);
     await(plain, "a renewal", () -> runs(plain, 3, OLD) && !names(plain).contains(expiring));
     String renewed = name(plain.controlPlaneMachines().get(0));
     await(plain, "a hold", () -> isHeld(plain, "replaces 2 Machines for their age"));
@@ -142,7 +142,19 @@ class MachineAgeTest extends HeldClustersCase {
     return state(cluster) != null && MachineRefresh.IDLE.equals(state(cluster).refresh());
   }
 
-  private static void pass(int days) {
+  /**
+   * Like an outage, a jump lets the pools' join tokens expire, and an instance that starts before
+   * their renewal never joins. The pause covers that moment.
+   */
+  private void pass(int days) {
+    clusterctl("rollout pause policy/fleet");
+    LockSupport.parkNanos(Duration.ofSeconds(5).toNanos());
+    jump(days);
+    clusterctl("rollout resume policy/fleet");
+    LockSupport.parkNanos(Duration.ofSeconds(30).toNanos());
+  }
+
+  private static void jump(int days) {
     Simulation.current().scheduler().jump(Duration.ofDays(days));
     LockSupport.parkNanos(Duration.ofSeconds(30).toNanos());
   }
