@@ -56,7 +56,7 @@ class DeletionPrimitivesTest {
               "dying",
               Set.of(
                   "WorkingSnapshot.delete",
-                  "PanacheResourceStore.delete",
+                  "SqlResourceStore.delete",
                   "MoveTransitions.adopting",
                   "SystemMetadata.dying")),
           new Primitive(
@@ -64,7 +64,7 @@ class DeletionPrimitivesTest {
               "<init>",
               Set.of(
                   "RoundWrites",
-                  "PanacheResourceStore",
+                  "SqlResourceStore",
                   "MoveTransitions",
                   "PausedCondition",
                   "Transition")),

@@ -11,9 +11,9 @@ import io.clusterapi.http.InternalToken;
 import io.clusterapi.loop.database.Sessions;
 import io.clusterapi.loop.persistence.Journal;
 import io.clusterapi.loop.persistence.Listing;
-import io.clusterapi.loop.persistence.PanacheResourceStore;
 import io.clusterapi.loop.persistence.ResourceQuery;
 import io.clusterapi.loop.persistence.ResourceStore;
+import io.clusterapi.loop.persistence.SqlResourceStore;
 import io.clusterapi.loop.persistence.migration.Migration;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
@@ -83,7 +83,7 @@ class LargeListsTest {
         Pool.newInstance(
             io.vertx.sqlclient.Pool.pool(vertx, login, new PoolOptions().setMaxSize(POOL_SIZE)));
     store =
-        new PanacheResourceStore(
+        new SqlResourceStore(
             null,
             null,
             new Journal(pool, null, 1, 1),

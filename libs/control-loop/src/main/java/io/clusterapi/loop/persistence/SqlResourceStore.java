@@ -19,6 +19,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,7 @@ import java.util.UUID;
 
 /** The store on top of queries and {@link Commits}. */
 @ApplicationScoped
-public class PanacheResourceStore implements ResourceStore {
+public class SqlResourceStore implements ResourceStore {
   /** Their cluster-name label is always {@code spec.clusterName}, which has an index. */
   private static final Set<String> LABELLED_BY_ADMISSION =
       Set.of("Machine", "MachineSet", "MachineDeployment", "MachineHealthCheck");
@@ -47,7 +48,7 @@ public class PanacheResourceStore implements ResourceStore {
   private final Clock clock;
   private final ServiceDefinition definition;
 
-  public PanacheResourceStore(
+  public SqlResourceStore(
       Commits commits,
       Fence fence,
       Journal journal,
@@ -71,17 +72,8 @@ public class PanacheResourceStore implements ResourceStore {
 
   @Override
   public Uni<Optional<StoredResource>> find(Kind kind, String namespace, String name) {
-    return sessions
-        .read(
-            () ->
-                ResourceEntity.<ResourceEntity>find(
-                        "kind = ?1 and namespace = ?2 and name = ?3",
-                        kind.toString(),
-                        namespace,
-                        name)
-                    .firstResult())
-        .plug(sessions::inTurn)
-        .map(row -> Optional.ofNullable(row).map(this::stored));
+    return find(kind, namespace, Collections.singleton(name))
+        .map(found -> Optional.ofNullable(found.get(name)));
   }
 
   @Override
@@ -313,18 +305,6 @@ public class PanacheResourceStore implements ResourceStore {
             write.name(),
             fence.admit(write.namespace(), commits.commitRequest(Transition.of(write, ids))))
         .map(entries -> entries.get(0).resource());
-  }
-
-  private StoredResource stored(ResourceEntity row) {
-    Kind kind = Journal.kind(row.kind);
-    return new StoredResource(
-        kind,
-        row.uid,
-        row.namespace,
-        row.name,
-        row.cluster,
-        row.revision,
-        ObjectShape.fillIn(Journal.read(kind, row.object, seal), row.revision));
   }
 
   private StoredResource stored(Kind kind, Row row) {
