@@ -22,6 +22,7 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.model.bootstrap.KubeadmConfig;
 import io.clusterapi.model.bootstrap.KubeadmConfigSpec;
 import io.clusterapi.model.bootstrap.PoolBootstrap;
+import io.clusterapi.model.bootstrap.PoolToken;
 import io.clusterapi.model.rollout.ReplacingFields;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
@@ -165,6 +166,11 @@ final class PoolConfig {
           ChildNames.token(Metadata.name(config), spec, scope.version()));
       Metadata.setAnnotation(config, PoolBootstrap.VERSION, scope.version());
       Metadata.setAnnotation(config, PoolBootstrap.RENDERED, ReplacingFields.fingerprint(config));
+      Instant expiry = Instant.ofEpochMilli(scope.memory().tokenMadeAt()).plus(TOKEN_LIFE);
+      Metadata.setAnnotation(
+          config,
+          PoolToken.ANNOTATION,
+          withToken ? new PoolToken(name, expiry).toAnnotation() : null);
       deleteOtherSecrets(name, RenderedSpec.keep(spec, pool, scope), scope);
     }
   }
@@ -222,7 +228,8 @@ final class PoolConfig {
               .toString(),
           Note.of(
               ControlPlaneReason.CreatingBootstrapToken,
-              "a bootstrap token valid for %d hours lets the pool's instances join",
+              "creating a bootstrap token, valid for %d hours, with which the MachinePool's instances"
+                  + " join the cluster",
               TOKEN_LIFE.toHours()));
     }
     if (scope.memory().tokenMadeAt() != 0

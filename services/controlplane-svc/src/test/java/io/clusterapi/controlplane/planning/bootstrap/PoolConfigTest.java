@@ -20,6 +20,7 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.model.bootstrap.KubeadmConfig;
 import io.clusterapi.model.bootstrap.KubeadmConfigSpec;
 import io.clusterapi.model.bootstrap.PoolBootstrap;
+import io.clusterapi.model.bootstrap.PoolToken;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.manifest.Limits;
@@ -133,6 +134,26 @@ class PoolConfigTest {
     assertThat(data()).contains(token).doesNotContain(first);
     assertThat(revision()).isEqualTo(revision);
     assertThat(cluster.named(Secret.class, secret)).isEmpty();
+  }
+
+  @Test
+  void theConfigurationReportsWhenTheTokenOfItsDataExpires() {
+    Instant expiry = cluster.now().plus(PoolConfig.RENEWAL.multipliedBy(2));
+    assertThat(findToken()).map(PoolToken::expiresAt).contains(expiry);
+
+    cluster.advance(PoolConfig.RENEWAL.multipliedBy(5));
+    List<String> begun = List.copyOf(cluster.reconcile().begun());
+    assertThat(findToken()).map(PoolToken::expiresAt).contains(expiry);
+    begun.forEach(operation -> cluster.succeed(operation, "{}"));
+    settle();
+
+    assertThat(findToken())
+        .map(PoolToken::expiresAt)
+        .contains(expiry.plus(PoolConfig.RENEWAL.multipliedBy(5)));
+  }
+
+  private Optional<PoolToken> findToken() {
+    return PoolToken.find(Metadata.annotations(config()), config().getStatus().dataSecretName);
   }
 
   @Test

@@ -24,6 +24,7 @@ import io.clusterapi.machine.planning.state.Objects;
 import io.clusterapi.machine.planning.state.RotatedWorkers;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.bootstrap.PoolBootstrap;
+import io.clusterapi.model.bootstrap.PoolToken;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachinePool;
 import io.clusterapi.model.core.MachinePoolSpec;
@@ -38,12 +39,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Plans a MachinePool. The cloud starts the instances, and each becomes a Machine. An instance
  * leaves by the deletion of its Machine, so its Node is drained first.
  */
 public final class MachinePoolController implements Controller<MachinePool> {
+  private static final Duration TIME_TO_JOIN = Duration.ofMinutes(15);
+
   @Override
   public Class<MachinePool> type() {
     return MachinePool.class;
@@ -132,12 +136,23 @@ public final class MachinePoolController implements Controller<MachinePool> {
                 scope,
                 machines,
                 listed,
-                failing,
+                Stream.concat(failing.stream(), findExpiredToken(scope).stream()).toList(),
                 hold.gate().isStopped() || new PoolRefresh(scope).awaitsImage(),
                 hold.gate().checks().findSuspectSince().isPresent())
             .plan();
     PoolRequests.publish(scope, machines, false);
     return blocked;
+  }
+
+  /** After an outage or a pause, the data may have a token with which no instance can join. */
+  private static Optional<String> findExpiredToken(PoolScope scope) {
+    return Optional.ofNullable(scope.memory().source())
+        .flatMap(scope::bootstrap)
+        .flatMap(data -> PoolToken.find(data.getMeta().getAnnotations(), data.getDataSecretName()))
+        .filter(token -> token.expiresAt().isBefore(scope.now().plus(TIME_TO_JOIN)))
+        .map(
+            token ->
+                "the MachinePool's bootstrap token has expired or expires soon, and has not been renewed yet");
   }
 
   /**

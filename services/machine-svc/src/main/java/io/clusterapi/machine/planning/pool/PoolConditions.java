@@ -130,7 +130,7 @@ final class PoolConditions {
     if (up ? beyond > 0 : beyond < 0) {
       ContractVersionedObjectReference infrastructure = scope.template().infrastructureRef;
       obstacles.add(
-          "%s %s allows %s %d replicas; change its limit or spec.replicas"
+          "%s %s allows %s %d replicas; change its size limits, or change the MachinePool's spec.replicas"
               .formatted(
                   infrastructure.kind,
                   infrastructure.name,
@@ -238,7 +238,7 @@ final class PoolConditions {
         Referenced.DOES_NOT_EXIST,
         UnservedKinds.refusal(reference.apiGroup, reference.kind)
             .orElse(
-                "%s %s does not exist, or belongs to another object"
+                "%s %s does not exist, or is owned by another object"
                     .formatted(reference.kind, reference.name)));
   }
 
@@ -251,7 +251,7 @@ final class PoolConditions {
       problem = "Deletion in progress";
     } else if (scope.group().isEmpty()) {
       problem =
-          "Waiting for the instance group of "
+          "Waiting for the provider to report the instance group of "
               + scope.template().infrastructureRef.kind
               + " "
               + scope.template().infrastructureRef.name;

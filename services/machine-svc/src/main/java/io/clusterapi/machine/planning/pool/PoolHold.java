@@ -85,7 +85,8 @@ final class PoolHold {
             source ->
                 shown.setMessage(
                     shown.getMessage()
-                        + "\nScaling and repair still need %s %s: keep it, or apply it again"
+                        + ("\nScaling and remediation still need %s %s: do not delete it, or apply it again if you"
+                                + " have deleted it")
                             .formatted(source.kind(), source.name())));
     return shown;
   }

@@ -130,7 +130,7 @@ public final class PoolMachines {
             next,
             Note.of(
                 MachineReason.TemplateChanged,
-                "updated in place to match MachinePool %s",
+                "updating the Machine in place to match MachinePool %s",
                 scope.name())));
     return next;
   }

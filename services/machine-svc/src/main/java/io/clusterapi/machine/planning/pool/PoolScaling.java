@@ -124,7 +124,7 @@ final class PoolScaling {
     Note because =
         Note.of(
             MachineReason.ScalingDown,
-            "MachinePool %s has %d Machines, wants %d",
+            "MachinePool %s has %d Machines, but needs %d",
             scope.name(),
             staying.size(),
             scope.wanted());

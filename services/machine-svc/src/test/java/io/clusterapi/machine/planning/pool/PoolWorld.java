@@ -12,6 +12,7 @@ import io.clusterapi.events.ReportedCondition;
 import io.clusterapi.machine.planning.World;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.bootstrap.PoolBootstrap;
+import io.clusterapi.model.bootstrap.PoolToken;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.MachinePool;
 import io.clusterapi.model.rollout.PoolSettings;
@@ -52,6 +53,9 @@ public final class PoolWorld {
 
   /** The digest that controlplane-svc reports; release 0.3 reports none. */
   String digest;
+
+  /** The token that controlplane-svc reports; release 0.7 reports none. */
+  PoolToken token;
 
   int started;
   int mostInstances;
@@ -180,6 +184,9 @@ public final class PoolWorld {
     config.getAnnotations().put(PoolBootstrap.SPEC, revision);
     if (digest != null) {
       config.getAnnotations().put(PoolBootstrap.DIGEST, digest + request.getVersion());
+    }
+    if (token != null) {
+      config.getAnnotations().put(PoolToken.ANNOTATION, token.toAnnotation());
     }
     boolean changed =
         publish(
