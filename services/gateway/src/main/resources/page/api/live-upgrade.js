@@ -2,10 +2,11 @@
 import { redraw } from "../views/redraw.js";
 import { request } from "./http.js";
 
-/** @typedef {{cluster: string, to: string, via: string[], images: Record<string, string>}} UpgradeRequest */
+/** @typedef {{cluster: string, to: string, via: string[], images: Record<string, string>, versionOnly: boolean}} UpgradeRequest */
 /**
  * @typedef {object} UpgradeAnswer
  * @property {{field?: string, message: string, fix: string}} [rejection]
+ * @property {boolean} [uncheckable] whether the gateway could not read everything that its checks need
  * @property {{to: string, notes: string[], stages: {version: string, rollouts: {name: string, image?: {value: string}}[]}[]}} [plan]
  * @property {{version: string, changes: import("../model/changes.js").Change[], complete: boolean, waitsFor?: string}} [next]
  */
@@ -53,7 +54,7 @@ export class LiveUpgrade {
       const path = `/apis/clusterctl.cluster.x-k8s.io/v1alpha3/namespaces/${encodeURIComponent(asked.namespace)}/upgrades`;
       const answer = await request(path, { method: "POST", body: asked.body }).catch((error) => {
         if (error.code === 0 || error.code === 429 || error.code >= 500) setTimeout(() => this.#expire(), RETRY_MILLIS);
-        return { rejection: { message: error.message, fix: "" } };
+        return { rejection: { message: error.message, fix: "" }, uncheckable: error.code === 403 || error.code === 422 };
       });
       cost = Date.now() - began;
       this.#answered = { text: asked.text, answer };

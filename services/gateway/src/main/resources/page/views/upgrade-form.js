@@ -6,6 +6,12 @@ import { field } from "./fields.js";
 /** @typedef {import("../model/objects.js").Resource} Resource */
 /** @typedef {import("../api/live-upgrade.js").UpgradeAnswer} UpgradeAnswer */
 
+/** @type {[string, string][]} */
+const CHECKS = [
+  ["", "Check the upgrade first"],
+  ["skip", "Skip the checks, and set only the version"],
+];
+
 /** @param {string} [text] */
 const wordsOf = (text = "") => text.split(/[\s,]+/).filter(Boolean);
 
@@ -48,13 +54,15 @@ export function upgradeForm({ cluster, objects, draft, clusterClass, upgrade }) 
   const options = newer?.length ? ["", ...newer].map((version) => [version, version || "Choose a version"]) : undefined;
 
   const to = (draft.get("version") ?? "").trim();
-  const body = { cluster: cluster.metadata.name, to, via: wordsOf(draft.get("via")), images: readImages(draft.get("images")) };
+  const versionOnly = draft.get("checks") === "skip";
+  const choices = versionOnly ? { via: [], images: {} } : { via: wordsOf(draft.get("via")), images: readImages(draft.get("images")) };
+  const body = { cluster: cluster.metadata.name, to, ...choices, versionOnly };
   const answer = to ? upgrade.follow(cluster.metadata.namespace, body, objects) : undefined;
   const { rejection, plan } = answer ?? {};
   const input = rejection?.field === "to" ? "version" : (rejection?.field ?? "");
   const stages = plan?.stages ?? [];
-  const takesVia = draft.has("via") || stages.length > 1;
-  const takesImages = draft.has("images") || input === "images" || stages.some(({ rollouts }) => rollouts.some(({ image }) => image));
+  const takesVia = !versionOnly && (draft.has("via") || stages.length > 1);
+  const takesImages = !versionOnly && (draft.has("images") || input === "images" || stages.some(({ rollouts }) => rollouts.some(({ image }) => image)));
   return {
     verb: "Upgrade",
     inputs: [{ id: "version", fields: ["spec.topology.version", "spec.version", "spec.template.spec.version"] }],
@@ -62,6 +70,7 @@ export function upgradeForm({ cluster, objects, draft, clusterClass, upgrade }) 
     changes: answer?.next?.changes ?? [],
     invitation: to ? describeAbsentPlan(answer) : "Specify a version to see the plan.",
     view: (form) => html`${field(form, { id: "version", label: "Kubernetes version", hint, options })}
+      ${answer?.uncheckable || draft.has("checks") ? field(form, { id: "checks", label: "Checks", options: CHECKS }) : nothing}
       ${takesVia ? field(form, { id: "via", label: "Intermediate versions", hint: "Optional. At most one patch release for each earlier minor version." }) : nothing}
       ${takesImages ? field(form, { id: "images", label: "Machine images", type: "area", hint: "One VERSION=IMAGE or GROUP:VERSION=IMAGE per line." }) : nothing}
       ${answer ? steps(answer) : nothing}`,

@@ -27,7 +27,7 @@ record ImageChoice(UpgradeFacts facts, UpgradeRequest request) {
             Field.images,
             "%s%s matches no machine template that specifies an image."
                 .formatted(request.flag("--image "), key),
-            "Check the group's name, or omit the %s."
+            "Check the machine group's name, or omit the %s."
                 .formatted(request.commandLine() ? "option" : "image"));
       }
     }
@@ -42,9 +42,9 @@ record ImageChoice(UpgradeFacts facts, UpgradeRequest request) {
     if (TopologyImages.replace(facts.topology(), Map.of(image.value(), ""))
         .equals(facts.topology())) {
       throw new UpgradeRejected(
-          "The ClusterClass gives %s a fixed image:\n  %s: %s"
+          "The ClusterClass specifies a fixed image for %s:\n  %s: %s"
               .formatted(group.id(), image.field(group), image.value()),
-          "Add a patch that sets the field from a variable or from the version.");
+          "Add a patch to the ClusterClass that sets the image from a variable or from the Kubernetes version.");
     }
   }
 
@@ -93,7 +93,7 @@ record ImageChoice(UpgradeFacts facts, UpgradeRequest request) {
         throw new UpgradeRejected(
             Field.images,
             "%s and %s have different images.".formatted(group.name(), other.name()),
-            "Specify an image for each: %s%s:%s=IMAGE"
+            "Specify a separate image for each machine group: %s%s:%s=IMAGE"
                 .formatted(request.flag("--image "), other.name(), version));
       }
     }

@@ -29,12 +29,14 @@ final class Refusals {
     if (facts.objects().controlPlane().isEmpty()) {
       throw new UpgradeRejected(
           id + " has no control plane in spec.controlPlaneRef.",
-          "Only a KubeadmControlPlane can replace the control plane's Machines.");
+          "This upgrade requires a control plane object, such as a KubeadmControlPlane, to replace"
+              + " the control plane's Machines.");
     }
     MachineGroup controlPlane = MachineGroup.of(facts.objects()).get(0);
     if (controlPlane.version().isEmpty()) {
       throw new UpgradeRejected(
-          controlPlane.id() + " has no version yet.", "Wait until the cloud has created it.");
+          controlPlane.id() + " has no version yet.",
+          "Wait until the cloud has created the control plane.");
     }
     String running = controlPlane.object().at("/status/version").asText();
     if (controlPlane.mayBeAhead() && !running.isEmpty() && UpgradeRequest.isNewer(running, to)) {
@@ -52,14 +54,16 @@ final class Refusals {
           && !group.declares(to)
           && facts.templates().get(group.id()).at("/spec/refreshPreferences/disable").asBoolean()) {
         throw new UpgradeRejected(
-            group.id() + " has spec.refreshPreferences.disable in its infrastructure pool.",
-            "The upgrade would not replace any Machines. Remove the field.");
+            "The infrastructure pool object of "
+                + group.id()
+                + " sets spec.refreshPreferences.disable.",
+            "Remove spec.refreshPreferences.disable, or the upgrade will not replace any Machines.");
       }
       if (!group.version().equals(to)
           && group.object().at("/spec/rollout/strategy/type").asText().equals("OnDelete")) {
         throw new UpgradeRejected(
             group.id() + " has spec.rollout.strategy.type OnDelete.",
-            "The upgrade would not replace any Machines. Set the type to RollingUpdate.");
+            "Set spec.rollout.strategy.type to RollingUpdate, or the upgrade will not replace any Machines.");
       }
     }
     // A class may drop the flag by a patch for the new version.
@@ -91,7 +95,7 @@ final class Refusals {
       throw new UpgradeRejected(id + " is being deleted.", "");
     }
     if (object.at("/spec/paused").asBoolean()) {
-      throw new UpgradeRejected(id + " is paused.", "Set its spec.paused to false.");
+      throw new UpgradeRejected(id + " is paused.", "To resume it, set spec.paused to false.");
     }
     if (object.at("/metadata/annotations").has(PAUSED)) {
       throw new UpgradeRejected(id + " is paused.", "Remove its annotation " + PAUSED + ".");
@@ -130,7 +134,8 @@ final class Refusals {
         throw new UpgradeRejected(
             "KubeadmControlPlane %s has %s in %s."
                 .formatted(MachineGroup.nameOf(controlPlane), use.name(), use.field()),
-            "Remove it first: %s, and would not start.".formatted(use.reason()));
+            "Remove that option before you upgrade: %s, and would not start."
+                .formatted(use.reason()));
       }
     }
   }
@@ -139,9 +144,9 @@ final class Refusals {
     for (String hold : HOLDS) {
       if (workers.at("/metadata/annotations").has(hold)) {
         throw new UpgradeRejected(
-            "spec.topology holds back the upgrade of the workers %s."
+            "An annotation in spec.topology defers the upgrade of the worker group %s."
                 .formatted(workers.path("name").asText()),
-            "Remove their annotation " + hold + ".");
+            "Remove the group's annotation " + hold + ".");
       }
     }
   }
@@ -152,7 +157,7 @@ final class Refusals {
     if (!version.isEmpty()
         && UpgradeRequest.minor(to) - UpgradeRequest.minor(version) > KubeletVersions.MAX_SKEW) {
       throw new UpgradeRejected(
-          "Machine %s runs %s, and no MachineDeployment upgrades it."
+          "Machine %s runs %s, and would not be upgraded, because it does not belong to a MachineDeployment."
               .formatted(MachineGroup.nameOf(machine), version),
           "A kubelet may be at most %d minor versions behind %s. Replace the Machine first."
               .formatted(KubeletVersions.MAX_SKEW, to));

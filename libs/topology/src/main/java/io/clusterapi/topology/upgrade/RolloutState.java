@@ -27,7 +27,7 @@ public final class RolloutState {
 
       if (declares(group, machine, version) && !runs(group, machine, version)) {
         return Optional.of(
-            "Machine %s runs kubelet %s: check its image"
+            "Machine %s runs kubelet %s instead of the requested version: check its image"
                 .formatted(MachineGroup.nameOf(machine), kubelet(machine)));
       }
     }

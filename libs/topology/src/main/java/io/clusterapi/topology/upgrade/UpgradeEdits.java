@@ -72,11 +72,7 @@ public final class UpgradeEdits {
   public static List<Edit> ofGroup(
       MachineGroup group, Rollout rollout, String version, Supplier<ObjectNode> template) {
     List<Edit> edits = new ArrayList<>();
-    ObjectNode spec = group.object().objectNode();
-    if (!group.declares(version)) {
-      (group.isControlPlane() ? spec : spec.withObject(group.machineSpecPath()))
-          .put("version", version);
-    }
+    ObjectNode spec = versionOf(group, version);
     if (rollout.image() != null) {
       ObjectNode current = template.get();
       if (!PinnedImage.of(current).equals(rollout.findImage())) {
@@ -94,5 +90,15 @@ public final class UpgradeEdits {
       edits.add(new Edit(group.object(), spec));
     }
     return edits;
+  }
+
+  /** The fields of a group's spec that set its version; none if it declares that version. */
+  static ObjectNode versionOf(MachineGroup group, String version) {
+    ObjectNode spec = group.object().objectNode();
+    if (!group.declares(version)) {
+      (group.isControlPlane() ? spec : spec.withObject(group.machineSpecPath()))
+          .put("version", version);
+    }
+    return spec;
   }
 }

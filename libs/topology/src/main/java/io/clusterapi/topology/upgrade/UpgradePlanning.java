@@ -71,7 +71,7 @@ public final class UpgradePlanning {
     }
     for (ObjectNode machine : facts.otherMachines()) {
       notes.add(
-          "Machine %s stays as it is: no MachineDeployment sets its version."
+          "Machine %s is not upgraded: no MachineDeployment sets its version."
               .formatted(MachineGroup.nameOf(machine)));
     }
     return new UpgradePlan(request.to(), stages, notes);
@@ -161,7 +161,8 @@ public final class UpgradePlanning {
             Field.via,
             "%s%s is not a valid intermediate version for an upgrade to %s."
                 .formatted(request.flag("--via "), version, request.to()),
-            "Specify at most one patch release for each earlier minor version.");
+            "Each intermediate version must have a lower minor version than the target, and each"
+                + " minor version may appear only once.");
       }
     }
     return byMinor;
@@ -188,13 +189,14 @@ public final class UpgradePlanning {
     String first = "v%d.%d.0".formatted(UpgradeRequest.parse(request.to()).getMajor(), minor);
     String choice =
         request.commandLine()
-            ? "Use --via to choose a later patch release."
-            : "You can specify a later patch release as an intermediate version.";
+            ? "To go through a later patch release of that minor version instead, use --via."
+            : "To go through a later patch release of that minor version instead, specify it as an"
+                + " intermediate version.";
     if (facts.groups().get(0).mayBeAhead()
         && !RolloutState.hasPassed(facts.groups().get(0), first)) {
       notes.add("The cloud must offer %s. %s".formatted(first, choice));
     } else if (!facts.groups().get(0).isManagedControlPlane()) {
-      notes.add("%s needs a machine image. %s".formatted(first, choice));
+      notes.add("The intermediate version %s needs a machine image. %s".formatted(first, choice));
     }
     return first;
   }

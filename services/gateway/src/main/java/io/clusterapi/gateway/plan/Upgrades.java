@@ -20,6 +20,7 @@ import io.clusterapi.model.core.MachinePool;
 import io.clusterapi.model.manifest.TreeSize;
 import io.clusterapi.topology.upgrade.ClusterGroups;
 import io.clusterapi.topology.upgrade.MachineGroup;
+import io.clusterapi.topology.upgrade.UncheckedUpgrade;
 import io.clusterapi.topology.upgrade.UpgradeAnswer;
 import io.clusterapi.topology.upgrade.UpgradeFacts;
 import io.clusterapi.topology.upgrade.UpgradeRejected;
@@ -43,7 +44,8 @@ public final class Upgrades implements Endpoint {
   private static final int MAX_VALUES = 400_000;
   private static final int MAX_OPTIONS = 500;
   private static final int MAX_TEXT = 1_024;
-  private static final Set<String> FIELDS = Set.of("cluster", "to", "via", "images", "commandLine");
+  private static final Set<String> FIELDS =
+      Set.of("cluster", "to", "via", "images", "commandLine", "versionOnly");
 
   private final Plans.Services services;
   private final UserQueues queues;
@@ -83,9 +85,11 @@ public final class Upgrades implements Endpoint {
           UpgradeRequest request = readRequest(sent);
           String name = sent.path("cluster").asText();
           ProposedWrite.checkName(name, "cluster");
+          boolean versionOnly = readVersionOnly(sent, request);
           UserView view = new UserView(services, user);
+          String namespace = path.namespace().orElseThrow();
           return new Answer(
-              200, Mapper.valueToTree(plan(view, path.namespace().orElseThrow(), name, request)));
+              200, Mapper.valueToTree(plan(view, namespace, name, request, versionOnly)));
         });
   }
 
@@ -105,7 +109,8 @@ public final class Upgrades implements Endpoint {
                 && hasTexts(images)
                 && images.propertyStream().allMatch(one -> one.getKey().length() <= MAX_TEXT)),
         "images",
-        "a map of at most %d images by VERSION or GROUP:VERSION".formatted(MAX_OPTIONS));
+        "a map of at most %d images, whose keys have the form VERSION or GROUP:VERSION"
+            .formatted(MAX_OPTIONS));
     RequestFields.require(
         commandLine.isMissingNode() || commandLine.isBoolean(), "commandLine", "true or false");
     Map<String, String> byVersion = new HashMap<>();
@@ -117,6 +122,17 @@ public final class Upgrades implements Endpoint {
         commandLine.asBoolean());
   }
 
+  private static boolean readVersionOnly(JsonNode sent, UpgradeRequest request) {
+    JsonNode value = sent.path("versionOnly");
+    RequestFields.require(
+        value.isMissingNode() || value.isBoolean(), "versionOnly", "true or false");
+    RequestFields.require(
+        !value.asBoolean() || (request.via().isEmpty() && request.images().isEmpty()),
+        "versionOnly",
+        "false, because this field cannot be combined with the fields \"via\" and \"images\"");
+    return value.asBoolean();
+  }
+
   private static boolean hasTexts(JsonNode values) {
     return values.size() <= MAX_OPTIONS && values.valueStream().allMatch(Upgrades::isText);
   }
@@ -126,12 +142,19 @@ public final class Upgrades implements Endpoint {
   }
 
   private static UpgradeAnswer plan(
-      UserView view, String namespace, String name, UpgradeRequest request) {
+      UserView view, String namespace, String name, UpgradeRequest request, boolean versionOnly) {
     try {
       UpgradeRequest checked = request.checked();
+      Kind clusters = Kinds.of(Cluster.class);
+      ObjectNode cluster =
+          view.find(clusters, namespace, name)
+              .orElseThrow(() -> ApiFailure.notFound(clusters, name));
+      if (versionOnly) {
+        return UncheckedUpgrade.plan(cluster, () -> readGroups(view, cluster), checked.to());
+      }
       UpgradeFacts facts =
           new UpgradeFacts(
-              read(view, namespace, name),
+              read(view, cluster),
               (group, kind, in, object) ->
                   findKind(group, kind)
                       .map(found -> view.find(found, in, object))
@@ -146,25 +169,47 @@ public final class Upgrades implements Endpoint {
     }
   }
 
-  private static ClusterGroups read(UserView view, String namespace, String name) {
-    Kind kind = Kinds.of(Cluster.class);
-    ObjectNode cluster =
-        view.find(kind, namespace, name).orElseThrow(() -> ApiFailure.notFound(kind, name));
-    UnaryOperator<ObjectNode> stripGroup =
-        group -> {
-          group.withObjectProperty("metadata").remove("managedFields");
-          return group;
-        };
+  private static ClusterGroups read(UserView view, ObjectNode cluster) {
     return new Read(
         cluster,
-        findControlPlane(view, namespace, cluster.at("/spec/controlPlaneRef")),
-        list(view, Kinds.of(MachineDeployment.class), cluster, MAX_GROUPS, stripGroup),
-        list(view, Kinds.of(MachinePool.class), cluster, MAX_GROUPS, stripGroup),
+        findControlPlane(view, cluster),
+        listGroups(view, Kinds.of(MachineDeployment.class), cluster),
+        listGroups(view, Kinds.of(MachinePool.class), cluster),
         list(view, Kinds.of(Machine.class), cluster, MAX_MACHINES, MachineGroup::strip));
   }
 
-  private static Optional<ObjectNode> findControlPlane(
-      UserView view, String namespace, JsonNode reference) {
+  /** The control plane, without which no worker can upgrade, and the readable worker groups. */
+  private static ClusterGroups readGroups(UserView view, ObjectNode cluster) {
+    return new Read(
+        cluster,
+        findControlPlane(view, cluster),
+        listReadableGroups(view, Kinds.of(MachineDeployment.class), cluster),
+        listReadableGroups(view, Kinds.of(MachinePool.class), cluster),
+        List.of());
+  }
+
+  private static List<ObjectNode> listReadableGroups(UserView view, Kind kind, ObjectNode cluster) {
+    try {
+      return listGroups(view, kind, cluster);
+    } catch (UserView.Hidden unreadable) {
+      return List.of();
+    }
+  }
+
+  private static List<ObjectNode> listGroups(UserView view, Kind kind, ObjectNode cluster) {
+    return list(
+        view,
+        kind,
+        cluster,
+        MAX_GROUPS,
+        group -> {
+          group.withObjectProperty("metadata").remove("managedFields");
+          return group;
+        });
+  }
+
+  private static Optional<ObjectNode> findControlPlane(UserView view, ObjectNode cluster) {
+    JsonNode reference = cluster.at("/spec/controlPlaneRef");
     if (reference.isMissingNode()) {
       return Optional.empty();
     }
@@ -172,7 +217,7 @@ public final class Upgrades implements Endpoint {
     return view.find(
         findKind(reference.path("apiGroup").asText(), kind)
             .orElseThrow(() -> needsClusterctl("the gateway does not serve the kind " + kind)),
-        namespace,
+        cluster.at("/metadata/namespace").asText(),
         reference.path("name").asText());
   }
 
@@ -191,7 +236,7 @@ public final class Upgrades implements Endpoint {
       }
       if (all.size() > most || values > MAX_VALUES) {
         throw needsClusterctl(
-            "the cluster has too many %s for the gateway".formatted(kind.plural()));
+            "the cluster has more %s than the gateway can process".formatted(kind.plural()));
       }
       next = page.next();
     } while (!next.isEmpty());

@@ -125,6 +125,8 @@ class RolloutRoutesTest {
           namespaces/default/upgrades | {cluster: demo, to: v1.35.3, via: v1.34.0} | via: expected
           namespaces/default/upgrades | {cluster: demo, to: v1.35.3, images: [a]}  | images: expected
           namespaces/default/upgrades | {cluster: demo, to: v1.35.3, image: a}     | image: expected one of
+          namespaces/default/upgrades | {cluster: demo, to: v1.35.3, versionOnly: 1} | versionOnly: expected
+          namespaces/default/upgrades | {cluster: demo, to: v1.35.3, versionOnly: true, via: [v1.34.0]} | versionOnly: expected
           """)
   void aMalformedRequestNamesItsField(String route, String request, String message) {
     Reply reply = post(ADMIN, route, request);
@@ -194,6 +196,49 @@ class RolloutRoutesTest {
       assertThat(reply.code()).isEqualTo(422);
       assertThat(reply.message()).contains("use clusterctl upgrade cluster");
     }
+  }
+
+  @Test
+  void aTopologyThatCannotBeCheckedGetsOnlyItsVersionOnRequest() {
+    store(
+        "Cluster",
+        """
+        metadata: {name: third-party}
+        spec:
+          controlPlaneRef: {apiGroup: controlplane.cluster.x-k8s.io, kind: RKE2ControlPlane, name: a}
+          topology: {version: v1.33.4, classRef: {name: small, namespace: other}}
+        """);
+    String request = "{cluster: third-party, to: %s, versionOnly: true}";
+
+    JsonNode answer = post(VIEWER, UPGRADES, request.formatted("1.34.2")).body();
+
+    assertThat(answer.at("/next/changes")).hasSize(1);
+    assertThat(answer.at("/next/changes/0/patch").findValuesAsText("path"))
+        .containsExactly("/metadata/uid", "/metadata/generation", "/spec/topology/version");
+    assertThat(answer.at("/next/changes/0/patch/2/value").asText()).isEqualTo("v1.34.2");
+    assertThat(answer.at("/plan/notes/0").asText()).contains("it has not been checked");
+    assertThat(post(VIEWER, UPGRADES, request.formatted("v1.33.4")).body().at("/rejection/field"))
+        .hasToString("\"to\"");
+    assertThat(post(FLUX, UPGRADES, request.formatted("v1.34.2")).code()).isEqualTo(403);
+  }
+
+  @Test
+  void withoutChecksTheControlPlaneComesFirstAndNoMachineOrTemplateIsRead() {
+    storeCluster("plain", "RollingUpdate");
+    READS.clear();
+
+    JsonNode changes =
+        post(VIEWER, UPGRADES, "{cluster: plain, to: v1.34.2, versionOnly: true}")
+            .body()
+            .at("/next/changes");
+
+    assertThat(changes.findValuesAsText("name")).containsExactly("plain", "plain-md");
+    assertThat(changes.findValuesAsText("path"))
+        .filteredOn(path -> path.startsWith("/spec"))
+        .containsExactly("/spec/version", "/spec/template/spec/version");
+    assertThat(READS)
+        .extracting(call -> call.kind().plural())
+        .doesNotContain("machines", "awsmachinetemplates");
   }
 
   private static void storeCluster(String name, String strategy) {
